@@ -140,7 +140,6 @@ class Markers(unittest.TestCase):
         order = {"numbers": [self.own_number()], "dueAt": f"{due:%FT%TZ}"} if "port-" in route else {}
         wish = {"areaCode": "212", "purpose": "Growth"}
         bodies = {
-            "/v1/port-orders": order,
             "/v1/port-ins": order,
             "/v1/orders": {"operation": "update", "where": {"state": "assigned"}, "job": True},
             "/v1/customers": {"name": "Customer"},
@@ -162,8 +161,10 @@ class Markers(unittest.TestCase):
             name = self.own_number()
             if not route.endswith("port"):
                 self.must("POST", f"/v1/numbers/{name}/port", {}, other)
+        elif target[1] == "/v1/port-orders":
+            name = json.loads(call(self.alpha, other, "POST", "/v1/port-ins", order))["groups"][0]["order"]
         elif not name and target[1] in bodies:
-            key = {"/v1/port-orders": other, "/v1/block-requests": clerk}.get(target[1], manager)
+            key = clerk if target[1] == "/v1/block-requests" else manager
             name = json.loads(call(self.alpha, key, "POST", target[1], bodies[target[1]]) or "{}").get("id")
         return re.sub(r"\{\w+\}", name or "none", route), body
 

@@ -136,9 +136,9 @@ class PrivateData(SealingTest):
     def lost_node(self):
         alpha, beta = self.alpha, self.beta
         details = "--name Quokka --account quokka-4711"
-        alpha.run(f"port request {PORTED} --without-pin --yes {details} {self.carrier_key(alpha)}")
+        alpha.run(f"port in {PORTED} --yes {details} {self.carrier_key(alpha)}")
         beta.run(f"number allocate {DUE} --set notes=quokka {self.billing}")
-        alpha.run(f"port request {DUE} --without-pin --yes {details} --ocn 9104")
+        alpha.run(f"port in {DUE} --yes {details} --ocn 9104")
         soon = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=10)
         beta.run(f"port approve {DUE} --due {soon:%FT%TZ} --yes {self.billing}")
         order = f"order place allocate --count {JOB_SIZE} --area-code 312 --set tags=quokkajob --yes"

@@ -25,7 +25,7 @@ def customer_tests(demo, person, look=lambda page, name: None):
     def order(numbers):
         due = datetime.datetime.now(datetime.UTC) + datetime.timedelta(days=14)
         body = {"numbers": numbers, "dueAt": due.strftime("%Y-%m-%dT03:00:00Z"), "reference": "PO-SECRET"}
-        path = "/v1/port-orders/" + demo.call("POST", "/v1/port-orders", gaining, body)["id"]
+        path = "/v1/port-orders/" + demo.call("POST", "/v1/port-ins", gaining, body)["groups"][0]["order"]
         demo.call("POST", path + "/approve", losing, {})
         return path
 

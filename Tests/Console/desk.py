@@ -92,7 +92,7 @@ def desk_tests(demo, person, pages, look=lambda page, name: None):
         correction = gaining.press("Port 1 number").shows("corrects an earlier order").path
         gaining.open(path).shows("Resubmitted in an order for 1 number")
         assert "1 number to correct" not in gaining.open("/home").text
-        losing.open(correction).shows("4712").press("Approve all numbers").shows("The order was approved")
+        losing.open(correction).shows("4712").press("Approve all numbers").shows("The port was approved")
 
     def order_with_pin(gaining, customer):
         pin = demo.call("POST", f"/v1/customers/{customer}/pin", key, {"numbers": NUMBERS[10:13]})["pin"]

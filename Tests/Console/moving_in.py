@@ -51,13 +51,13 @@ def move_in(demo, page, country):
 
     page.driver.delete_all_cookies()
     page.log_in(clerk).open(first).shows("11 numbers belong to Café Dental and match. 3 numbers belong to another customer.")
-    page.press("Approve 11, reject 3").shows("Port order for 11 of 14 numbers")
+    page.press("Approve 11, reject 3").shows("Port of 11 of 14 numbers")
     page.driver.delete_all_cookies()
 
     day = datetime.date.today() + datetime.timedelta(days=2)
     act_as(page, gaining).open(first).find("#reschedule summary").click()
     page.driver.execute_script("arguments[0].value = arguments[1]", page.find("#new-due"), f"{day}T22:00")
-    page.press("Reschedule order").shows("Newco was asked to accept the earlier date").shows("Withdraw request")
+    page.press("Reschedule port").shows("Newco was asked to accept the earlier date").shows("Withdraw request")
     later = day + datetime.timedelta(days=20)
     rows = ["Number,Account Number,Name,Port Date", f"{local}14,512,Town Library,{later}", f"{local}15,9,Corner Shop,ASAP"]
     page.open("/ports/new").fill(csv="\n".join(rows)).press("Preview port").shows("Town Library").shows("Corner Shop")
@@ -68,6 +68,6 @@ def move_in(demo, page, country):
     page.driver.delete_all_cookies()
     page.log_in(clerk).open(dated).shows("1 number belongs to Town Library and matches.")
     check_page(page, first)
-    page.press("Accept earlier date").shows("The order was rescheduled to")
+    page.press("Accept earlier date").shows("The port is due on")
     page.open(f"/numbers/{e164}15").press("Turn on port lock").shows("Canceled by the losing carrier")
     page.driver.delete_all_cookies()

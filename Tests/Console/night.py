@@ -21,7 +21,7 @@ def night_tests():
             for number in DESKS:
                 demo.call("POST", f"/v1/numbers/{number}/allocate", key, {"customer": "88", "type": "landline"})
             demo.call("POST", f"/v1/numbers/{MOBILE}/allocate", key, {"type": "mobile"})
-            demo.call("POST", "/v1/port-orders", demo.carrier("073H"), {"numbers": [*DESKS, MOBILE], "dueAt": "2027-01-20T22:00:00Z"})
+            demo.call("POST", "/v1/port-ins", demo.carrier("073H"), {"numbers": [*DESKS, MOBILE], "dueAt": "2027-01-20T22:00:00Z"})
             page = Page(driver, demo.address()).log_in(demo.account("systemAdministrator"))
             token = driver.get_cookie("e164_session")["value"]
 

@@ -132,13 +132,12 @@ def fill(demo):
         page.open("/numbers/+12125550107").press("Generate PIN")
         moved = page.find("#secret").text
         page.open(NUMBER).press("Generate PIN")
-        demo.call("POST", "/v1/ports", demo.carrier("073H"), {"ports": [
-            {"number": "+12125550101"}, {"number": "+12125550103"}, {"number": "+12125550104"},
-            {"number": "+12125550107", "pin": moved}]})
+        for line, body in [("01", {}), ("03", {}), ("04", {}), ("07", {"pin": moved})]:
+            demo.call("POST", f"/v1/numbers/+121255501{line}/port", demo.carrier("073H"), body)
         demo.call("POST", "/v1/numbers/+12125550103/port/dispute", demo.carrier("9104"), {"cause": "general"})
         demo.call("POST", "/v1/numbers/+12125550104/port/reject", demo.carrier("9104"), {"cause": "not-authorised"})
         demo.call("POST", "/v1/numbers/+16465550123/allocate", demo.carrier("6529"), {})
-        demo.call("POST", "/v1/ports", demo.carrier("9104"), {"ports": [{"number": "+16465550123"}]})
+        demo.call("POST", "/v1/numbers/+16465550123/port", demo.carrier("9104"), {})
         # The subscriber's PIN was replaced, so its port waits.
         number = demo.account("subscriber")["number"]
         for _ in range(2):

@@ -168,7 +168,7 @@ def work(desks):
     desks.correct(order, "order", "7101")
     losing.shows("110 numbers belong to Harbor Hotel and match. 3 numbers belong to another customer.")
     assert_first_screen(losing, "Approve 110, reject 3")
-    losing.press("Approve 110, reject 3").shows("Port order for 110 of 113 numbers")
+    losing.press("Approve 110, reject 3").shows("Port of 110 of 113 numbers")
     desks.agree_on_earlier_date(order, "order")
 
     desks.talk(single, "port")

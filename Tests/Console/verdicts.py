@@ -19,7 +19,7 @@ def verdict_tests(demo, pages):
             demo.call("POST", "/v1/customers", losing, {"name": name, "reference": account})
             demo.call("POST", "/v1/orders", losing, {"operation": "allocate", "numbers": numbers, "fields": {"customer": account}})
         due = f"{datetime.date.today() + datetime.timedelta(days=14)}T22:00:00Z"
-        order = demo.call("POST", "/v1/port-orders", gaining, {"numbers": NUMBERS[:8], "dueAt": due, "accountNumber": "6101"})
+        order = demo.call("POST", "/v1/port-ins", gaining, {"numbers": NUMBERS[:8], "dueAt": due, "accountNumber": "6101"})
         for number in NUMBERS[8:]:
             demo.call("POST", f"/v1/numbers/{number}/port", gaining, {"accountNumber": "6102"})
 
@@ -29,18 +29,18 @@ def verdict_tests(demo, pages):
         try:
             page.wait(lambda: "11 ports" in page.open("/ports?q=212587").text, "the queue lacks the ports")
             assert page.shows("6 matching, 2 not").driver.execute_script(VISIBLE_ROWS) >= 10
-            assert page.open("/port-orders/" + order["id"]).driver.execute_script(BOTTOM, "#order-actions") <= 800
+            assert page.open("/port-orders/" + order["groups"][0]["order"]).driver.execute_script(BOTTOM, "#order-actions") <= 800
             assert page.open("/numbers/" + NUMBERS[0]).driver.execute_script(BOTTOM, ".number-facts") <= 800
             assert page.open("/numbers?q=2125870000-0015").shows("16 numbers").driver.execute_script(VISIBLE_ROWS) >= 12
         finally:
             page.driver.execute_cdp_cmd("Emulation.clearDeviceMetricsOverride", {})
 
-        check_page(page, "/port-orders/" + order["id"])
+        check_page(page, "/port-orders/" + order["groups"][0]["order"])
         page.shows("6 numbers belong to Example Dental and match. 2 numbers belong to another customer.")
         page.find("#order-actions .btn-accent").send_keys(Keys.TAB)
         assert page.driver.switch_to.active_element.value_of_css_property("outline-style") == "solid"
         page.press("Approve 6, reject 2").shows("The port of 2 numbers that didn't match was rejected")
-        states = [row["state"] for row in demo.call("GET", "/v1/port-orders/" + order["id"], gaining)["numbers"]]
+        states = [row["state"] for row in demo.call("GET", "/v1/port-orders/" + order["groups"][0]["order"], gaining)["numbers"]]
         assert states == ["approved"] * 6 + ["rejected"] * 2, states
         for number in NUMBERS[8:]:
             demo.call("POST", f"/v1/numbers/{number}/port/cancel", gaining, {})

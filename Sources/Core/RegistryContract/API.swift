@@ -10,7 +10,7 @@ public struct API: EndpointGroup {
     public let reports = ReportEndpoints()
     public let changes = ChangeEndpoints()
     public let ports = PortEndpoints()
-    public let portOrders = PortOrderEndpoints()
+
     public let portReversals = PortReversalEndpoints()
     public let customers = CustomerEndpoints()
     public let blocks = BlockEndpoints()

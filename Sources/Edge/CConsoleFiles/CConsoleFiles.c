@@ -369,6 +369,9 @@ static const cconsole_file files[] = {
     {"templates/port-list.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-list.mustache"
     , 0}},
+    {"templates/port-objection.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/port-objection.mustache"
+    , 0}},
     {"templates/port-order-answer.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-order-answer.mustache"
     , 0}},

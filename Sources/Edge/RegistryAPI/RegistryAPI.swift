@@ -81,9 +81,9 @@ public enum RegistryAPI {
             LifeCycleController(registry: registry).routes,
             PINController(registry: registry).routes,
             PortController(registry: registry).routes,
-            PortListController(registry: registry, configuration: configuration).routes,
+
             PortQueueController(registry: registry).routes,
-            PortOrderController(registry: registry, configuration: configuration).routes,
+            PortStepController(registry: registry, configuration: configuration).routes,
             PortReversalController(registry: registry).routes,
             RouteController(registry: registry, configuration: configuration).routes,
             RouteFeedController(registry: registry, configuration: configuration).routes,

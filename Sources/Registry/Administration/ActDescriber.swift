@@ -87,7 +87,7 @@ struct ActDescriber {
         case let new as HookRecord: return hook(old as? HookRecord, new)
         case let new as MergerRecord where old == nil:
             return confined(act(.merger(from: new.scope.source), [], [new.scope.source, new.scope.target]))
-        case let new as PortOrderRecord:
+        case let new as PortRecord:
             var act = act(.portOrder(new.id), [], [new.losing, new.gaining])
             if isOwnStep(new.provenance.operation, of: company, new.gaining, new.losing) { act.overridden = [] }
             return confined(act)

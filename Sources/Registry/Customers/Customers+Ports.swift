@@ -6,7 +6,7 @@ extension Customers {
     /// A pending port that gives a customer numbers.
     enum PortIn {
         case single(NumberRecord)
-        case order(PortOrderRecord)
+        case order(PortRecord)
     }
 
     /// Whether the local replica has a pending port-in for the customer that satisfies `isWanted`.
@@ -28,7 +28,7 @@ extension Customers {
             else { return nil }
             return .single(record)
         }
-        guard let order = records.local(RegisterKeys.key(portOrder: orderID), as: PortOrderRecord.self)?.record,
+        guard let order = records.local(RegisterKeys.key(portOrder: orderID), as: PortRecord.self)?.record,
             order.state.isOpen, order.routing.customers.contains(id)
         else { return nil }
         return .order(order)

@@ -39,7 +39,7 @@ extension Deactivations {
     /// within a minute cannot be stopped, so the deactivation waits for that order to complete.
     private func stopPortOrders(to ocn: OCN) async -> Bool {
         let prefix = RegistryIndex.portOrders(.gaining, isEnded: false, of: ocn)
-        var stops: [Command<PortOrderRecord>] = []
+        var stops: [Command<PortRecord>] = []
         for row in await records.registers.scan(index: prefix).whole.collected() {
             guard let id = RegistryIndex.portOrder(of: row) else { continue }
             let stop = AdvancePortOrder(context: records.context(records.ownRequest), step: .stop)

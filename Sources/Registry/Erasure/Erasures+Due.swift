@@ -35,13 +35,13 @@ extension Erasures {
     private func erasePortOrders(_ items: [WorkItem], _ cutoff: Timestamp) async -> Answers {
         var due: [(key: RegisterKey, numbers: [TelephoneNumber])] = []
         for item in items where RegisterKeys.portOrder(item.key) != nil {
-            guard let current = item.version, let order = PortOrderRecord(content: current.content),
+            guard let current = item.version, let order = PortRecord(content: current.content),
                 !order.state.isOpen, order.changedAt <= cutoff,
                 await isNeeded(
                     [ErasureRule(.portOrder, through: current.number)],
                     item.key,
                     current,
-                    as: PortOrderRecord.self
+                    as: PortRecord.self
                 )
             else { continue }
             due.append((item.key, order.allNumbers))

@@ -102,7 +102,7 @@ extension Erasures {
         let (report, rules) = await survey(key, current, chosen, as: Record.self)
         guard !rules.isEmpty, !records.isDryRun else { return PlannedErasure(report: report, base: current) }
         // Preparing can take a second, so doing it in every attempt would never let a busy record be erased.
-        if !isPrepared, record is NumberRecord || record is PortOrderRecord {
+        if !isPrepared, record is NumberRecord || record is PortRecord {
             isPrepared = true
             await noticeSources.prepareErasure(
                 of: key,
@@ -138,10 +138,10 @@ extension Erasures {
             \.self
         )
         var times = orders.compactMap {
-            records.local(RegisterKeys.key(portOrder: $0), as: PortOrderRecord.self)?.record
+            records.local(RegisterKeys.key(portOrder: $0), as: PortRecord.self)?.record
         }
         .map { $0.state == .moving ? records.now : $0.updatedAt }
-        for subject in [.number(number.number)] + orders.map(ReversalSubject.order) {
+        for subject in [.number(number.number)] + orders.map(PortAddress.order) {
             times += await PortReversals.reversals(about: subject, in: records).map {
                 $0.record.state == .approved ? records.now : $0.record.updatedAt
             }

@@ -91,10 +91,10 @@ public final class Erasures: Sendable {
             try refuse(denial(of: caller, for: caller.carrier))
             // Reading the port order records any deadline that has passed. If that write fails, the check below treats
             // the order as still open.
-            if !records.isDryRun { _ = try? await PortOrderRecord.latest(id, in: records) }
+            if !records.isDryRun { _ = try? await PortRecord.latest(id, in: records) }
             let key = RegisterKeys.key(portOrder: id)
             var numbers: [TelephoneNumber] = []
-            try await check(key, request) { (order: PortOrderRecord, version) in
+            try await check(key, request) { (order: PortRecord, version) in
                 numbers = order.allNumbers
                 return try scope(of: order, version, caller)
             }
@@ -110,7 +110,7 @@ public final class Erasures: Sendable {
     func erase(orders keys: [RegisterKey], unlessHeld check: HoldCheck?, _ request: RegistryRequest) async -> [Answer<
         ErasureReport
     >] {
-        await eraseRecords(keys, request, unlessHeld: check) { (order: PortOrderRecord, current) in
+        await eraseRecords(keys, request, unlessHeld: check) { (order: PortRecord, current) in
             guard await RevivablePorts(records: records).needsRouting(order, despite: request.caller.carrier) else {
                 return try scope(of: order, current.number, request.caller)
             }
@@ -120,7 +120,7 @@ public final class Erasures: Sendable {
         }
     }
 
-    private func scope(of order: PortOrderRecord, _ version: UInt64, _ caller: Caller) throws(RequestFailure)
+    private func scope(of order: PortRecord, _ version: UInt64, _ caller: Caller) throws(RequestFailure)
         -> ErasureScope
     {
         guard [order.gaining, order.losing].contains(where: { denial(of: caller, for: $0) == nil }) else {

@@ -76,7 +76,7 @@ package struct Fork: Sendable {
     /// How far a process has come, which a preview leaves out because it is no loss.
     private static func progress(of record: (any RegistryRecord)?) -> [RecordFact] {
         switch record {
-        case let order as PortOrderRecord: [RecordFact("state", order.state.rawValue)]
+        case let order as PortRecord: [RecordFact("state", order.state.rawValue)]
         case let reversal as PortReversalRecord: [RecordFact("state", reversal.state.rawValue)]
         case let merger as MergerRecord: [RecordFact("state", merger.state.rawValue)]
         case let request as BlockRequestRecord:

@@ -71,7 +71,7 @@ extension Hooks {
         }
         guard RegisterKeys.portOrder(register.key) != nil else { return [] }
         // An order can be large, so its history is read only back to its first recent remark.
-        let isRemarked = { (order: PortOrderRecord) in order.details.conversation.contains { $0.time >= time } }
+        let isRemarked = { (order: PortRecord) in order.details.conversation.contains { $0.time >= time } }
         return await steps(of: register, while: isRemarked)?.compactMap {
             PortDeskEvent($0.record, after: $0.former, version: $0.version)
         }

@@ -29,7 +29,7 @@ package struct PortDeskEvent: Sendable {
         (gaining, losing) = (port.gaining, port.losing)
     }
 
-    init?(_ order: PortOrderRecord, after former: PortOrderRecord?, version: UInt64) {
+    init?(_ order: PortRecord, after former: PortRecord?, version: UInt64) {
         guard case .remark(let party) = former.flatMap(order.amendment) else { return nil }
         (kind, subject, self.version, provenance) = (.remark(by: party), .order(order.id), version, order.provenance)
         (gaining, losing) = (order.gaining, order.losing)

@@ -35,7 +35,7 @@ extension RegistryIndex {
 
     /// Returns the row for a port order version. The notices are derived by comparing that version of the order with
     /// the previous version.
-    static func noticeRow(of order: PortOrderRecord, version: UInt64) -> [UInt8] {
+    static func noticeRow(of order: PortRecord, version: UInt64) -> [UInt8] {
         orderNotices(since: order.provenance.time) + Array("\(order.id.base32).\(version)".utf8)
     }
 

@@ -8,7 +8,7 @@ extension RegistryIndex {
         return failedPorts(of: port.gaining) + newestFirst(port.changedAt) + number.digits.utf8
     }
 
-    static func failureRows(of order: PortOrderRecord) -> [[UInt8]] {
+    static func failureRows(of order: PortRecord) -> [[UInt8]] {
         var rows: [[UInt8]] = []
         if order.needsCorrection, let failure = order.lastFailure {
             rows.append(failedPortOrders(of: order.gaining) + newestFirst(failure.at) + order.id.base32.utf8)

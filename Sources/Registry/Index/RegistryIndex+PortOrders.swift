@@ -8,7 +8,7 @@ extension RegistryIndex {
     /// How many milliseconds other nodes wait for the node that placed a port order to bind the order's numbers.
     private static let placingTime: Int64 = 30_000
 
-    static func portOrderRows(of order: PortOrderRecord) -> [[UInt8]] {
+    static func portOrderRows(of order: PortRecord) -> [[UInt8]] {
         let id = Array(order.id.base32.utf8)
         let isEnded = !order.state.isOpen
         let time = isEnded ? newestFirst(order.changedAt) : text(of: order.dueAt.millisecondsSinceEpoch)
@@ -24,7 +24,7 @@ extension RegistryIndex {
     }
 
     /// Returns the row prefix for one carrier's port orders, or for all carriers' port orders.
-    static func portOrders(_ side: PortsQuery.Side, isEnded: Bool, of ocn: OCN?) -> [UInt8] {
+    static func portOrders(_ side: PortSide, isEnded: Bool, of ocn: OCN?) -> [UInt8] {
         let letters = [side == .gaining ? UInt8(ascii: "g") : UInt8(ascii: "l"), UInt8(ascii: isEnded ? "e" : "o")]
         return IndexPrefix.portOrder.bytes + letters + (ocn.map { Array($0.description.utf8) } ?? [])
     }
@@ -45,7 +45,7 @@ extension RegistryIndex {
     }
 
     /// Returns when an order next needs background work, or `nil` if it never will.
-    static func nextStep(of order: PortOrderRecord) -> Timestamp? {
+    static func nextStep(of order: PortRecord) -> Timestamp? {
         var times = [order.nextEventAt]
         if order.state == .placing { times.append(order.placedAt.adding(milliseconds: placingTime)) }
         if order.hasLooseEnds { times.append(order.state == .moving ? order.dueAt : order.changedAt) }

@@ -26,7 +26,7 @@ extension RegistryIndex {
         ocn.map { IndexPrefix.reversalByCarrier.row("\($0)") } ?? IndexPrefix.reversal.bytes
     }
 
-    static func reversals(about subject: ReversalSubject) -> [UInt8] {
+    static func reversals(about subject: PortAddress) -> [UInt8] {
         IndexPrefix.reversalBySubject.row("\(subject) ")
     }
 

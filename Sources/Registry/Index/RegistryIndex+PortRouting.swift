@@ -9,7 +9,7 @@ extension RegistryIndex {
         port.isOpen ? rows(Set([port.routing.customer].compactMap(\.self)), number.digits) : []
     }
 
-    static func routingRows(of order: PortOrderRecord) -> [[UInt8]] {
+    static func routingRows(of order: PortRecord) -> [[UInt8]] {
         order.needsRouting ? rows(order.routing.customers, order.id.base32) : []
     }
 
@@ -18,7 +18,7 @@ extension RegistryIndex {
     }
 }
 
-extension PortOrderRecord {
+extension PortRecord {
     /// Whether the order has routing that is still to be applied or erased.
     var needsRouting: Bool {
         guard !state.isOpen else { return routing != .none }

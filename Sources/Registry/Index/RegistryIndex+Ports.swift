@@ -25,7 +25,7 @@ extension RegistryIndex {
     }
 
     /// Returns the row prefix for one carrier's ports, or for all carriers' ports.
-    static func ports(_ side: PortsQuery.Side, isEnded: Bool, of ocn: OCN?) -> [UInt8] {
+    static func ports(_ side: PortSide, isEnded: Bool, of ocn: OCN?) -> [UInt8] {
         let prefix: IndexPrefix = side == .gaining ? .portIn : .portOut
         return prefix.bytes + [isEnded ? ended : open] + (ocn.map { Array($0.description.utf8) } ?? [])
     }

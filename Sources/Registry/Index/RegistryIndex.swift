@@ -43,7 +43,7 @@ public enum RegistryIndex {
             return PortReversalRecord(content: version.content).map { reversalRows(of: $0, version: version.number) }
                 ?? []
         case .portOrder:
-            guard let order = PortOrderRecord(content: version.content) else { return [] }
+            guard let order = PortRecord(content: version.content) else { return [] }
             return portOrderRows(of: order) + [noticeRow(of: order, version: version.number)]
         default:
             return []

@@ -21,7 +21,7 @@ struct MergerInventory {
     func predates(_ record: some RegistryRecord) -> Bool { record.updatedAt <= completedAt ?? .latest }
 
     /// A port that a lagging node missed may have taken further steps since the merger.
-    func predates(_ order: PortOrderRecord) -> Bool { order.placedAt <= completedAt ?? .latest }
+    func predates(_ order: PortRecord) -> Bool { order.placedAt <= completedAt ?? .latest }
 
     func predates(_ number: NumberRecord) -> Bool {
         number.port.flatMap { $0.isOpen ? $0.requestedAt : nil } ?? number.updatedAt <= completedAt ?? .latest
@@ -95,7 +95,7 @@ struct MergerInventory {
             try await forPorts(under: prefix) { try await body($0.filter(isWanted)) }
         }
         let ended = RegistryIndex.ports(.gaining, isEnded: true, of: source)
-        try await forPorts(under: ended, before: RegistryIndex.newestFirst(revivable.restorableSince)) { page in
+        try await forPorts(under: ended, before: RegistryIndex.newestFirst(revivable.recentSince)) { page in
             try await body(page.filter { isWanted($0) && $0.port?.needsCorrection == false })
         }
     }
@@ -213,16 +213,16 @@ struct MergerInventory {
     // MARK: - Port orders and reversals
 
     /// Returns the old carrier's open port orders, and its failed port-ins that it could still correct.
-    func sourceOrders() async throws -> [PortOrderRecord] {
-        let open = PortsQuery.Side.allCases.map { RegistryIndex.portOrders($0, isEnded: false, of: scope.source) }
+    func sourceOrders() async throws -> [PortRecord] {
+        let open = PortSide.allCases.map { RegistryIndex.portOrders($0, isEnded: false, of: scope.source) }
         return try await orders(under: open + [RegistryIndex.failedPortOrders(of: scope.source)]).filter {
             predates($0) && ($0.state.isOpen || revivable.isRevivable($0))
         }
     }
 
-    func orders(under prefixes: [[UInt8]]) async throws -> [PortOrderRecord] {
+    func orders(under prefixes: [[UInt8]]) async throws -> [PortRecord] {
         try await ids(under: prefixes).compactMap {
-            records.local(RegisterKeys.key(portOrder: $0), as: PortOrderRecord.self)?.record
+            records.local(RegisterKeys.key(portOrder: $0), as: PortRecord.self)?.record
         }
     }
 

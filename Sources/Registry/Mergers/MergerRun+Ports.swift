@@ -17,9 +17,9 @@ extension MergerRun {
     }
 
     /// Returns the latest versions of the orders that the merger can change now.
-    private func movable(among ids: [Identifier]) async throws -> [PortOrderRecord] {
+    private func movable(among ids: [Identifier]) async throws -> [PortRecord] {
         let step = inventory.step
-        return try await PortOrderRecord.latest(ids, in: records).map { try $0.get().record }.filter { order in
+        return try await PortRecord.latest(ids, in: records).map { try $0.get().record }.filter { order in
             let fate = step.fate(of: order)
             guard fate == .moves || fate == .shrinks, inventory.predates(order) else { return false }
             // Binding compares each number's carrier with the order's. Both states end within a minute.
@@ -29,7 +29,7 @@ extension MergerRun {
         }
     }
 
-    private func move(orders: [PortOrderRecord]) async throws {
+    private func move(orders: [PortRecord]) async throws {
         let step = inventory.step
         let whole = orders.filter { step.fate(of: $0) == .moves }
         let portIns = whole.filter { $0.gaining == scope.source }
@@ -38,7 +38,7 @@ extension MergerRun {
         // The numbers come first, because they can be found only through an order that names the old carrier.
         staying += try await moveNumbers(in: portIns.filter { !staying.contains($0.id) })
         let moves = orders.filter { !staying.contains($0.id) }.map { [step = inventory.step] in
-            Command<PortOrderRecord>(key: RegisterKeys.key(portOrder: $0.id)) { current, _ in step.move(current) }
+            Command<PortRecord>(key: RegisterKeys.key(portOrder: $0.id)) { current, _ in step.move(current) }
         }
         for next in try await write(moves) {
             if next.losing == scope.target { movedOrders.insert(next.id) }
@@ -49,23 +49,23 @@ extension MergerRun {
     }
 
     /// Returns the orders that have no room for their LRNs. Moving one would send its calls to another switch.
-    private func pinLRNs(of orders: [PortOrderRecord]) async throws -> [Identifier] {
+    private func pinLRNs(of orders: [PortRecord]) async throws -> [Identifier] {
         let pins = orders.compactMap(pinning)
         let pinned = Set(try await write(pins).map(\.id))
         return pins.compactMap { RegisterKeys.portOrder($0.key) }.filter { !pinned.contains($0) }
     }
 
-    private func pinning(_ order: PortOrderRecord) -> Command<PortOrderRecord>? {
+    private func pinning(_ order: PortRecord) -> Command<PortRecord>? {
         let numbers = (order.numbers + order.failedNumbers).filter(scope.covers)
         let lrns = zip(numbers, inventory.routings(of: numbers)).reduce(into: [TelephoneNumber: TelephoneNumber]()) {
             $0[$1.0] = $1.1.pinnedLRN(ofPorting: $1.0, to: order.gaining)
         }
         guard !lrns.isEmpty else { return nil }
-        let pin = Command<PortOrderRecord>(key: RegisterKeys.key(portOrder: order.id)) {
+        let pin = Command<PortRecord>(key: RegisterKeys.key(portOrder: order.id)) {
             [step = inventory.step] current, _ in step.pin(lrns, in: current)
         }
         // The LRNs can use some of the room that a full order has left for later changes.
-        let limit = PortOrderRecord.byteLimit + (8 << 10)
+        let limit = PortRecord.byteLimit + (8 << 10)
         return pin.refusing { $1.refusalOfRouting(replacing: $0?.routing ?? .none, limit: limit) }
     }
 
@@ -84,7 +84,7 @@ extension MergerRun {
     }
 
     /// Makes the numbers in port-in orders name the receiving carrier, and returns the orders in which some don't yet.
-    private func moveNumbers(in orders: [PortOrderRecord]) async throws -> [Identifier] {
+    private func moveNumbers(in orders: [PortRecord]) async throws -> [Identifier] {
         let entries = orders.flatMap { order in
             (order.numbers + order.failedNumbers).map { (number: $0, order: order.id) }
         }

@@ -5,9 +5,9 @@ import Wire
 public struct PortOrderCause: Sendable {
     /// The index row, which is used to recognize changes that were already processed.
     public let row: [UInt8]
-    package let order: PortOrderRecord
+    package let order: PortRecord
     /// The previous version of the order.
-    package let former: PortOrderRecord
+    package let former: PortRecord
 }
 
 /// A recipient of port order notifications, together with the recipient's phone numbers that the port order contains.
@@ -35,8 +35,8 @@ extension Messages {
                 // Skip a port order's first version, which is written before the losing carrier is asked.
                 guard let (id, number) = RegistryIndex.orderNoticeCause(row), number > 1 else { continue }
                 let key = RegisterKeys.key(portOrder: id)
-                guard let order: PortOrderRecord = await version(number, key, isPatient: isPatient),
-                    let former: PortOrderRecord = await version(number - 1, key, isPatient: isPatient)
+                guard let order: PortRecord = await version(number, key, isPatient: isPatient),
+                    let former: PortRecord = await version(number - 1, key, isPatient: isPatient)
                 else { continue }
                 causes.append(PortOrderCause(row: row, order: order, former: former))
             }
@@ -50,7 +50,7 @@ extension Messages {
     /// `includingLines` says whether to text or call the owner of a number that has no other recipient.
     package func listeners(
         to numbers: [TelephoneNumber],
-        of order: PortOrderRecord,
+        of order: PortRecord,
         includingLines: Bool
     ) async -> [OrderListener] {
         await listeners(to: numbers, id: order.id, includingLines: includingLines) {
@@ -110,7 +110,7 @@ extension Messages {
 
     /// Returns the last version in which a number was in an order, because it may have had other owners since. The version
     /// at the time of the order's step is included too, so that replacing a contact doesn't divert the notice.
-    private func owners(of entry: Versioned<NumberRecord>, in order: PortOrderRecord) async -> [NumberRecord] {
+    private func owners(of entry: Versioned<NumberRecord>, in order: PortRecord) async -> [NumberRecord] {
         var bound = entry.record.boundOrder == order.id ? [entry.record] : []
         for earlier in (1..<entry.version).reversed().prefix(64)
         where bound.last?.updatedAt ?? .latest > order.updatedAt {

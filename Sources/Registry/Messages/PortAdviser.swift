@@ -54,7 +54,7 @@ struct PortAdviser {
         announce(portNowFrom: port?.portNowFrom, at: record.updatedAt)
     }
 
-    init(_ notice: PortOrderNotice, of order: PortOrderRecord, _ messages: Messages) async {
+    init(_ notice: PortOrderNotice, of order: PortRecord, _ messages: Messages) async {
         let records = messages.records
         (self.messages, losing, zone, path) = (
             messages, order.losing, TimeZones.zone(of: order, in: records), "/port-orders/" + order.id.uuid
@@ -63,6 +63,7 @@ struct PortAdviser {
         case .dateProposed: stage = .dateProposed(until: order.proposalLapsesAt ?? order.closesAt, agreed: order.dueAt)
         case .completed: stage = .completed
         case .remark: stage = .remarked
+        case .disputed: stage = .disputed(until: order.conflictUntil ?? .latest)
         case .stopped:
             let removal = order.removals.first { $0.numbers.isSortedAndContains(notice.numbers[0]) }
             stage = removal?.state == .cancelled ? .canceled : .failed

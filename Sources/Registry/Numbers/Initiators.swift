@@ -16,7 +16,7 @@ struct Initiators {
     func find(for versions: [NumberRecord], reader: Caller) async -> [Provenance?] {
         var found = [Provenance?](repeating: nil, count: versions.count)
         var byOrder: [Identifier: [Int]] = [:]
-        var reversals: [ReversalSubject: [Approved]] = [:]
+        var reversals: [PortAddress: [Approved]] = [:]
         for (index, version) in versions.enumerated() where version.provenance.isByNode {
             switch version.provenance.operation {
             case .reversePort: found[index] = await approval(ofReversing: version, &reversals)
@@ -26,8 +26,8 @@ struct Initiators {
             }
         }
         for (id, indices) in byOrder {
-            var former: PortOrderRecord?
-            await forEachEarlyVersion(of: RegisterKeys.key(portOrder: id)) { (order: PortOrderRecord) in
+            var former: PortRecord?
+            await forEachEarlyVersion(of: RegisterKeys.key(portOrder: id)) { (order: PortRecord) in
                 for index in indices where order.takesStep(of: versions[index], after: former) {
                     // A user's action can also record an earlier deadline, such as an auto-approval.
                     let isCause = order.provenance.operation == versions[index].provenance.operation
@@ -42,11 +42,11 @@ struct Initiators {
     private typealias Approved = (reversal: PortReversalRecord, approval: Provenance)
 
     /// `known` keeps what has been looked up, because all numbers of a reversed order share one reversal.
-    private func approval(ofReversing version: NumberRecord, _ known: inout [ReversalSubject: [Approved]]) async
+    private func approval(ofReversing version: NumberRecord, _ known: inout [PortAddress: [Approved]]) async
         -> Provenance?
     {
         guard let port = CompletedPort(version.port) else { return nil }
-        for case let subject? in [.number(version.number), port.order.map(ReversalSubject.order)] {
+        for case let subject? in [.number(version.number), port.order.map(PortAddress.order)] {
             if known[subject] == nil { known[subject] = await approvedReversals(about: subject) }
             let found = known[subject]?.first {
                 $0.reversal.port == port && $0.reversal.numbers.contains(version.number)
@@ -56,7 +56,7 @@ struct Initiators {
         return nil
     }
 
-    private func approvedReversals(about subject: ReversalSubject) async -> [Approved] {
+    private func approvedReversals(about subject: PortAddress) async -> [Approved] {
         var approved: [Approved] = []
         for reversal in await PortReversals.reversals(about: subject, in: records).map(\.record) {
             var approval: Provenance?
@@ -74,13 +74,13 @@ struct Initiators {
     }
 }
 
-extension PortOrderRecord {
+extension PortRecord {
     /// Whether this version of the order takes the step that a version of one of its numbers copies.
-    fileprivate func takesStep(of version: NumberRecord, after former: PortOrderRecord?) -> Bool {
+    fileprivate func takesStep(of version: NumberRecord, after former: PortRecord?) -> Bool {
         guard let port = version.port else { return false }
-        func isTaken(in order: PortOrderRecord) -> Bool {
+        func isTaken(in order: PortRecord) -> Bool {
             switch version.provenance.operation {
-            case .requestPort: return order.reschedulings >= port.orderReschedulings
+            case .requestPort, .disputePort, .resubmitPort: return order.reschedulings >= port.orderReschedulings
             case .approvePort: return order.agreed.isSortedAndContains(version.number)
             default: return order.removals.contains { $0.numbers.isSortedAndContains(version.number) }
             }

@@ -17,7 +17,7 @@ extension Numbers {
         caller: Caller
     ) async throws(RequestFailure) -> RecordHistory {
         let key = RegisterKeys.key(number)
-        try await checkHistoryAccess(to: number, caller)
+        let limit: [ClosedRange<UInt64>]? = try await readableVersions(of: number, caller)
         guard records.registers.local(key) != nil else { throw .rejected(.notAssigned) }
         guard let part = await records.part(of: key, window, as: NumberRecord.self) else {
             return RecordHistory(entries: [], flaw: nil, next: nil, asOf: records.now)
@@ -27,7 +27,8 @@ extension Numbers {
         let shown = await view(of: key, for: caller)
         var previous = part.base.flatMap { base in base.record.flatMap { shown($0, base.version.number) } }
         for case (let version, let stored?) in part.entries {
-            let record = shown(stored, version.number)
+            let isOwn: Bool = limit?.contains { $0.contains(version.number) } ?? true
+            let record = isOwn ? shown(stored, version.number) : nil
             if let record {
                 entries.append(entry(version, record, after: previous, caller: caller))
                 versions.append(record)
@@ -48,7 +49,24 @@ extension Numbers {
     /// Whether a number has a history that the caller may read.
     package func hasHistory(_ number: TelephoneNumber, for caller: Caller) async -> Bool {
         guard records.registers.local(RegisterKeys.key(number)) != nil else { return false }
-        return (try? await checkHistoryAccess(to: number, caller)) != nil
+        return await Answer.of { try await readableVersions(of: number, caller) }.failure == nil
+    }
+
+    /// Returns `nil` if the caller may read the whole history. A carrier that has lost the number by a port keeps its own versions.
+    private func readableVersions(of number: TelephoneNumber, _ caller: Caller) async throws(RequestFailure)
+        -> [ClosedRange<UInt64>]?
+    {
+        do throws(RequestFailure) {
+            try await checkHistoryAccess(to: number, caller)
+            return nil
+        } catch {
+            guard error.refusal != nil, let ocn = caller.carrier, records.mayReadHistory(of: .init(ocn: ocn), caller)
+            else { throw error }
+            let tenures = await Tenures.read(RegisterKeys.key(number), in: records, depth: Self.ownersDepth)
+            let versions: [ClosedRange<UInt64>] = tenures.versions(beforePortsFrom: ocn)
+            guard !versions.isEmpty else { throw error }
+            return versions
+        }
     }
 
     /// Checks that the caller may read a number's history. An available number has no holder, so its last holder keeps

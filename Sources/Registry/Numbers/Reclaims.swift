@@ -103,7 +103,7 @@ struct Reclaims {
     /// A number's version from before its release can depend on the port order that it was in.
     private func findFormers(_ plans: inout [Plan]) async throws {
         let ids = plans.compactMap { $0.release?.former?.record.boundOrder }.uniqued(on: \.self)
-        let found = try await records.read(ids.map { RegisterKeys.key(portOrder: $0) }, as: PortOrderRecord.self)
+        let found = try await records.read(ids.map { RegisterKeys.key(portOrder: $0) }, as: PortRecord.self)
         let orders = Dictionary(uniqueKeysWithValues: zip(ids, found)).compactMapValues(\.self)
         for index in plans.indices {
             guard let release = plans[index].release else { continue }

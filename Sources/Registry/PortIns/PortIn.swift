@@ -28,7 +28,7 @@ package struct PortInPlan: Sendable {
     package enum Stage: Sendable {
         case planned
         case port(NumberPort)
-        case order(PortOrderRecord)
+        case order(PortRecord)
     }
 
     /// The numbers that have one losing carrier, country, PIN, account and date.

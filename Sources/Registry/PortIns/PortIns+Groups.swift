@@ -81,10 +81,12 @@ extension PortIns {
                 "would need \(members.count) ports or orders, one for each losing carrier, PIN, account and date, and for each number with a chosen PIN, but the limit is \(PortIn.maximumGroups); split the list"
             throw FieldError(field: "numbers", value: "", rule: rule)
         }
+        let list: Identifier? = members.count > 1 ? Identifier("port-in", of: request) : nil
         var free = slots.indices.filter { placed[$0] == nil }[...]
         for first in listed {
             guard let key = keys[first], let numbers = members.removeValue(forKey: key)?.sorted() else { continue }
             var group = PortInPlan.Group(losing: held[first]?.ocn, numbers: numbers, draft: portIn.draft(for: numbers))
+            group.draft.list = list
             let zone = orders.calendar(of: numbers).zone
             let common = portIn.localDue.flatMap { Timestamp(typed: $0, in: zone) } ?? group.draft.dueAt
             group.draft.dueAt = portIn.rows[first]?.dueAt(in: zone, otherwise: common) ?? common
@@ -122,11 +124,11 @@ extension PortIns {
     }
 
     /// Reads the orders of an earlier attempt from a quorum, by slot.
-    private func placedOrders(_ slots: [RegistryRequest]) async throws(RequestFailure) -> [Int: PortOrderRecord] {
+    private func placedOrders(_ slots: [RegistryRequest]) async throws(RequestFailure) -> [Int: PortRecord] {
         let keys = slots.map { RegisterKeys.key(portOrder: PortOrders.id(of: $0)) }
-        var placed: [Int: PortOrderRecord] = [:]
+        var placed: [Int: PortRecord] = [:]
         for (slot, outcome) in await records.outcomes(ofReading: keys).enumerated() {
-            guard var entry: Versioned<PortOrderRecord> = try Records.record(in: outcome) else { continue }
+            guard var entry: Versioned<PortRecord> = try Records.record(in: outcome) else { continue }
             entry.isReplay = true
             placed[slot] = try await records.shown(entry, at: keys[slot], to: slots[slot]).record
         }

@@ -89,7 +89,13 @@ package struct PortIns: Sendable {
     private func placeSingles(of plan: PortInPlan, _ request: RegistryRequest) async -> [Int: PortInPlan.Group] {
         let singles = plan.groups.enumerated().filter { !$0.element.isOrder }
         let list = singles.map(\.element).map {
-            SinglePort($0.numbers[0], pin: $0.draft.pin, details: $0.draft.details, routing: $0.draft.routing.common)
+            SinglePort(
+                $0.numbers[0],
+                pin: $0.draft.pin,
+                details: $0.draft.details,
+                routing: $0.draft.routing.common,
+                list: $0.draft.list
+            )
         }
         let answers = await ports.request(
             list,
@@ -237,7 +243,7 @@ extension PortInPlan.Group {
         (dueAt, silence) = (port.dueAt, port.hasPIN ? nil : port.silence)
     }
 
-    mutating func note(_ order: PortOrderRecord, isReplay: Bool) {
+    mutating func note(_ order: PortRecord, isReplay: Bool) {
         (outcome, losing, numbers) = (.success(.order(order)), order.losing, order.numbers)
         self.isReplay = isReplay
         (dueAt, silence) = (order.dueAt, order.pin == nil ? order.silence : nil)

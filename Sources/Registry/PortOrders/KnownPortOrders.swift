@@ -7,7 +7,7 @@ import Synchronization
 /// An order stops changing a minute before its due date, so the cache never delays a port.
 final class KnownPortOrders: Sendable {
     private struct Entry {
-        let order: PortOrderRecord?
+        let order: PortRecord?
         let moment: ContinuousClock.Instant
     }
 
@@ -17,7 +17,7 @@ final class KnownPortOrders: Sendable {
     private let entries = Mutex<[Identifier: Entry]>([:])
 
     /// Returns a cached order, or loads it with `read`, which returns `nil` if the order is not in the local store.
-    func order(_ id: Identifier, _ read: () -> PortOrderRecord?) -> PortOrderRecord? {
+    func order(_ id: Identifier, _ read: () -> PortRecord?) -> PortRecord? {
         let now = ContinuousClock.now
         if let known = entries.withLock({ $0[id] }),
             known.order?.state == .moving || now < known.moment + Self.lifetime

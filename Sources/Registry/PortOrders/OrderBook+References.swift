@@ -20,7 +20,7 @@ extension OrderBook {
         guard let stored = records.registers.local(RegisterKeys.key(portOrder: id))?.version,
             stored.number > known?.version ?? 0
         else { return known?.reference }
-        let reference = PortOrderRecord(content: stored.content)?.reference
+        let reference = PortRecord(content: stored.content)?.reference
         references[id] = (stored.number, reference)
         return reference
     }
@@ -30,7 +30,7 @@ extension OrderBook {
     func fetchReferences(of numbers: [NumberRecord]) async {
         let keys = numbers.compactMap { $0.port?.order }.uniqued().filter { references[$0] == nil }
             .map { RegisterKeys.key(portOrder: $0) }.filter { records.registers.local($0) == nil }
-        for case .success(let order?) in await records.latest(keys, as: PortOrderRecord.self) {
+        for case .success(let order?) in await records.latest(keys, as: PortRecord.self) {
             references[order.record.id] = (order.version, order.record.reference)
         }
     }

@@ -25,7 +25,7 @@ public final class OrderBook: Sendable {
         _ entry: Versioned<NumberRecord>,
         under id: Identifier
     ) async throws(RequestFailure) -> Versioned<NumberRecord> {
-        let order = try await PortOrderRecord.latest(id, in: records).record
+        let order = try await PortRecord.latest(id, in: records).record
         let settle = SettleNumber(context: records.context(records.ownRequest), order: order)
         let key = RegisterKeys.key(entry.record.number)
         let settled =
@@ -68,7 +68,7 @@ public final class OrderBook: Sendable {
     /// done.
     ///
     /// - Returns: The orders whose numbers may not all be up to date.
-    func settle(_ orders: [(numbers: [TelephoneNumber], order: PortOrderRecord)]) async -> Set<Identifier> {
+    func settle(_ orders: [(numbers: [TelephoneNumber], order: PortRecord)]) async -> Set<Identifier> {
         let steps = orders.map { SettleNumber(context: records.context(records.ownRequest), order: $0.order) }
         let numbers = orders.indices.flatMap { index in orders[index].numbers.map { (number: $0, step: index) } }
         let start = numbers.count * (records.voters.firstIndex(of: records.node) ?? 0) / max(records.voters.count, 1)
@@ -97,11 +97,11 @@ public final class OrderBook: Sendable {
 
     /// Writes a step that was just taken to the first of the numbers that it affects, so that the caller's next list
     /// shows the step. Background work updates the remaining numbers.
-    func settleFirst(_ numbers: some Sequence<TelephoneNumber>, under order: PortOrderRecord) async {
+    func settleFirst(_ numbers: some Sequence<TelephoneNumber>, under order: PortRecord) async {
         await settleFirst([(Array(numbers), order)])
     }
 
-    func settleFirst(_ orders: [(numbers: [TelephoneNumber], order: PortOrderRecord)]) async {
+    func settleFirst(_ orders: [(numbers: [TelephoneNumber], order: PortRecord)]) async {
         _ = await settle(orders.filter(\.order.hasLooseEnds).map { (Array($0.prefix(Self.firstCount)), $1) })
     }
 
@@ -121,7 +121,7 @@ public final class OrderBook: Sendable {
     }
 
     /// Returns a port order from the local replica. The result may be cached briefly.
-    func localPortOrder(_ id: Identifier) -> PortOrderRecord? {
-        known.order(id) { records.localForRouting(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self) }
+    func localPortOrder(_ id: Identifier) -> PortRecord? {
+        known.order(id) { records.localForRouting(RegisterKeys.key(portOrder: id), as: PortRecord.self) }
     }
 }

@@ -18,6 +18,8 @@ public struct PortOrderDraft: Sendable {
     public var leavesOut: Bool
     /// The earlier order whose rejected, expired or stopped numbers this order requests again, if any.
     public var corrects: Identifier?
+    /// See `PortRecord`.
+    var list: Identifier?
     /// What the numbers get at the instant of the port. A correction starts from the routing of the earlier order.
     package var routing = PortOrderRouting.Changes.none
 
@@ -45,7 +47,7 @@ public struct PortOrderDraft: Sendable {
 /// The result of checking or placing a draft port order.
 public struct PortOrderReport: Sendable {
     /// The order, or `nil` if none was placed.
-    package var order: Versioned<PortOrderRecord>?
+    package var order: Versioned<PortRecord>?
     /// All numbers that were requested or that the PIN covers, in ascending order.
     public var numbers: [TelephoneNumber]
     /// The reasons that numbers are not portable. Portable numbers have no entry.
@@ -57,7 +59,7 @@ public struct PortOrderReport: Sendable {
     /// The fields in which rows had the losing carrier's own values.
     package var ignoredFields: [NumberField] = []
     /// The PIN, if a correct one was provided.
-    var pin: PortOrderPIN?
+    var pin: VerifiedPIN?
     /// The portable numbers that are released or unregistered.
     package var idle: [TelephoneNumber] = []
 

@@ -84,15 +84,15 @@ final class PortOrderExit: Sendable {
     /// - Returns: The orders that have let their numbers go, each with the indices of those numbers.
     private func remove(
         blockedIn results: inout [OrderReport.Result],
-        _ run: ([Command<PortOrderRecord>]) async -> [Answer<Versioned<PortOrderRecord>>]
-    ) async -> [(indices: [Int], order: PortOrderRecord)] {
+        _ run: ([Command<PortRecord>]) async -> [Answer<Versioned<PortRecord>>]
+    ) async -> [(indices: [Int], order: PortRecord)] {
         var blocked: [Identifier: [Int]] = [:]
         for (index, result) in results.enumerated() {
             if case .rejected(.portOrdered(let id)) = result.outcome { blocked[id, default: []].append(index) }
         }
         let groups = blocked.sorted { $0.value[0] < $1.value[0] }
         let answers = await run(groups.map { id, indices in removal(of: indices.map { results[$0].number }, from: id) })
-        var removed: [(indices: [Int], order: PortOrderRecord)] = []
+        var removed: [(indices: [Int], order: PortRecord)] = []
         for (indices, answer) in zip(groups.map(\.value), answers) {
             var outcome = OrderReport.Outcome.done(version: 0)
             do { removed.append((indices, try answer.get().record)) } catch {
@@ -110,9 +110,9 @@ final class PortOrderExit: Sendable {
     /// Numbers never return to an order, so the command is idempotent without the caller's request ID, which all parts
     /// of a job share. The command specifies the order's current version, so a gaining carrier cannot block the command
     /// with a burst of changes.
-    private func removal(of numbers: [TelephoneNumber], from id: Identifier) -> Command<PortOrderRecord> {
+    private func removal(of numbers: [TelephoneNumber], from id: Identifier) -> Command<PortRecord> {
         // A cancellation depends on neither the porting policy nor the business calendar.
-        let template = ChangePortOrder(
+        let template = ChangePort(
             context: records.context(
                 requestID.map { RegistryRequest(id: $0, caller: caller) } ?? records.ownRequest(of: caller)
             ),
@@ -139,7 +139,7 @@ final class PortOrderExit: Sendable {
 
     /// Returns the command, set up to run against the port order as it stands after the numbers were removed. The order
     /// is passed in because a dry run does not store it.
-    private func retry(_ command: Command<NumberRecord>, after order: PortOrderRecord) -> Command<NumberRecord> {
+    private func retry(_ command: Command<NumberRecord>, after order: PortRecord) -> Command<NumberRecord> {
         records.forks.guarding(records.isTimeCertain ? command : command.endingNothing).under(order, at: records.now)
     }
 }

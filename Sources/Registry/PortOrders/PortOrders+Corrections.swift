@@ -4,7 +4,7 @@ import Wire
 /// What became of the numbers that failed in a port order.
 public struct PortOrderCorrections: Sendable {
     /// The orders that correct the order, oldest first.
-    package fileprivate(set) var orders: [PortOrderRecord]
+    package fileprivate(set) var orders: [PortRecord]
     /// The failed numbers that none of those orders has requested again and that the gaining carrier did not get in
     /// another way, such as a merger, in ascending order.
     public let uncorrected: [TelephoneNumber]
@@ -12,7 +12,7 @@ public struct PortOrderCorrections: Sendable {
     /// The maximum number of corrections that are read for one order.
     private static let limit = 100
 
-    init(of order: PortOrderRecord, except ignored: Identifier? = nil, in view: any LocalView) {
+    init(of order: PortRecord, except ignored: Identifier? = nil, in view: any LocalView) {
         let prefix = RegistryIndex.corrections(of: order.id)
         let rows = view.index(prefix: prefix, from: prefix)
         var ids: [Identifier] = []
@@ -21,7 +21,7 @@ public struct PortOrderCorrections: Sendable {
             if let id, id != ignored { ids.append(id) }
             rows.next()
         }
-        orders = ids.compactMap { view.record(RegisterKeys.key(portOrder: $0)) as PortOrderRecord? }
+        orders = ids.compactMap { view.record(RegisterKeys.key(portOrder: $0)) as PortRecord? }
             .sorted { $0.placedAt < $1.placedAt }
         uncorrected = order.uncorrectedNumbers(after: orders).filter { number in
             (view.record(RegisterKeys.key(number)) as NumberRecord?)?.ocn != order.gaining
@@ -31,7 +31,7 @@ public struct PortOrderCorrections: Sendable {
 
 extension PortOrders {
     /// Returns the corrections of an order from the local replica. The caller must have read the order with `show`.
-    package func corrections(of order: PortOrderRecord, caller: Caller) async -> PortOrderCorrections {
+    package func corrections(of order: PortRecord, caller: Caller) async -> PortOrderCorrections {
         var corrections = await records.registers.reading { PortOrderCorrections(of: order, in: $0) }
         // A correction can have another losing carrier, which the first one must not learn about.
         corrections.orders = corrections.orders.filter { mayRead($0, caller) }.map { $0.visible(to: caller) }
@@ -62,17 +62,16 @@ extension PortOrders {
         let own = Self.id(of: request)
         let open = await records.registers.reading { PortOrderCorrections(of: original, except: own, in: $0) }
         guard !open.uncorrected.isEmpty else {
-            let rule = "must name an order with rejected, expired or stopped numbers that were not resubmitted"
-            throw .invalid("corrects", value: id.uuid, rule: rule)
+            throw .invalid("numbers", rule: "have all been resubmitted or ported already")
         }
         draft.numbers = open.uncorrected
         return draft
     }
 
     /// Reads the order that a draft corrects. `gaining` is the draft's gaining carrier, if it is known.
-    func original(_ id: Identifier, gaining: OCN?, _ caller: Caller) async throws(RequestFailure) -> PortOrderRecord {
+    func original(_ id: Identifier, gaining: OCN?, _ caller: Caller) async throws(RequestFailure) -> PortRecord {
         do throws(RequestFailure) {
-            let order = try await PortOrderRecord.latest(id, in: records).record
+            let order = try await PortRecord.latest(id, in: records).record
             if order.gaining == gaining ?? order.gaining,
                 records.denial(of: .requestPort, caller: caller, resource: .init(ocn: order.gaining)) == nil
             {

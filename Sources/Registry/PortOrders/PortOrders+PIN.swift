@@ -65,7 +65,7 @@ extension PortOrders {
         let hash = try await ports.secrets.lookUpHash(of: pin)
         guard let start = RegistryIndex.numbers(byPIN: hash) else { throw .unreadable }
         // Read one more number than a port order allows, to detect when the PIN covers too many numbers.
-        let limit = PortOrderRecord.maximumCount + 1
+        let limit = PortRecord.maximumCount + 1
         // A lagging node can miss numbers whose PIN was just set, and counts a wrong PIN if it misses all of them. The
         // numbers that it finds are confirmed by a quorum, so none is ported without the PIN.
         let rows = await records.registers.scan(index: start).first(limit)

@@ -22,7 +22,7 @@ extension PortOrders {
             mainCarrier(of: zip(starts, unregistered).map { $0?.isIdle == true && $1 != nil ? nil : $0 })
             ?? mainCarrier(of: starts)
         var report = PortOrderReport(order: nil, numbers: wanted.numbers, obstacles: [:], losing: losing)
-        if let hash = wanted.pinHash { report.pin = PortOrderPIN(hash: hash, coolsUntil: now) }
+        if let hash = wanted.pinHash { report.pin = VerifiedPIN(hash: hash, coolsUntil: now) }
         for (number, record) in zip(wanted.numbers, starts) {
             var obstacles = NumberRecord.obstacles(
                 toOrdering: record,

@@ -14,7 +14,7 @@ extension PortOrders {
     package var progress: BackgroundTask {
         var options = BackgroundTask.Options(every: .milliseconds(500), concurrency: 8, batchSize: Self.ordersAtOnce)
         options.isSlow = { item in
-            guard let order = item.record(as: PortOrderRecord.self) else { return true }
+            guard let order = item.record(as: PortRecord.self) else { return true }
             return order.state == .placing || order.allNumbers.count > Self.smallOrder
         }
         return BackgroundTask(
@@ -26,7 +26,7 @@ extension PortOrders {
             },
             due: { item in
                 // The row may be from a version that lost a race.
-                guard let order = item.record(as: PortOrderRecord.self), let time = RegistryIndex.nextStep(of: order)
+                guard let order = item.record(as: PortRecord.self), let time = RegistryIndex.nextStep(of: order)
                 else { return nil }
                 return Due(since: time, by: .inTurn(order.id.low))
             },
@@ -47,7 +47,7 @@ extension PortOrders {
         for await rows in records.registers.scan(index: prefix).whole {
             for part in rows.compactMap(RegistryIndex.portOrder).chunks(ofCount: Self.ordersAtOnce) {
                 let orders = part.compactMap {
-                    records.local(RegisterKeys.key(portOrder: $0), as: PortOrderRecord.self)?.record
+                    records.local(RegisterKeys.key(portOrder: $0), as: PortRecord.self)?.record
                 }
                 let placed = orders.filter { $0.state != .placing }
                 // A stale order is safe here, because a number never goes back to an earlier step of its order.
@@ -59,7 +59,7 @@ extension PortOrders {
 
     /// Whether the node that placed an order is still at work. On a busy cluster, helping it would only add to the load.
     private func isBeingBound(_ item: WorkItem) -> Bool {
-        guard let order = item.record(as: PortOrderRecord.self), order.state == .placing,
+        guard let order = item.record(as: PortRecord.self), order.state == .placing,
             !order.isOvertaken(by: records.now)
         else { return false }
         return binding.withLock { $0.contains(order.id) }
@@ -69,9 +69,9 @@ extension PortOrders {
     /// Advances orders as far as is currently possible.
     private func advance(_ ids: [Identifier]) async -> [RegisterKey: Setback] {
         var setbacks: [RegisterKey: Setback] = [:]
-        var loose: [Versioned<PortOrderRecord>] = []
+        var loose: [Versioned<PortRecord>] = []
         // Reading an order also records its time-based transitions.
-        for (id, answer) in zip(ids, await PortOrderRecord.latest(ids, in: records)) {
+        for (id, answer) in zip(ids, await PortRecord.latest(ids, in: records)) {
             setbacks[RegisterKeys.key(portOrder: id)] = await Setback.of {
                 let entry = try answer.get()
                 if entry.record.state == .placing {
@@ -85,7 +85,7 @@ extension PortOrders {
     }
 
     /// Binds a placed order's numbers and sends the request to the losing carrier. Returns the resulting order.
-    func bind(_ entry: Versioned<PortOrderRecord>) async throws -> Versioned<PortOrderRecord> {
+    func bind(_ entry: Versioned<PortRecord>) async throws -> Versioned<PortRecord> {
         let order = entry.record
         guard order.state == .placing else { return entry }
         binding.withLock { _ = $0.insert(order.id) }
@@ -105,7 +105,7 @@ extension PortOrders {
     ///
     /// Each number records the gaining carrier's default LRN. One that has neither that nor a route from the order relies on
     /// other records, so it takes a turn, and stays out if its route has gone since the order was checked.
-    private func bindNumbers(of order: PortOrderRecord) async throws -> [String: [TelephoneNumber]] {
+    private func bindNumbers(of order: PortRecord) async throws -> [String: [TelephoneNumber]] {
         let carrier: OCNRecord? = records.tables.ocn(order.gaining)?.record
         let relying = ports.routes.lackingDefault(order.asked, at: carrier).filter { !order.routing.routes($0) }
         return try await RouteClaims(records: records).holding(RouteScope(relying: relying, on: order.gaining)) {
@@ -134,7 +134,7 @@ extension PortOrders {
                 for case (let number, .other(let answer)) in zip(part, await records.runInBulk(commands)) {
                     guard let failure = answer.failure else { continue }
                     guard let refusal = try? answer.finalRefusal() else { throw failure }
-                    unbound[refusal.isAboutRouting ? PortOrderRemoval.noRoute : refusal.code, default: []].append(
+                    unbound[refusal.isAboutRouting ? PortRemoval.noRoute : refusal.code, default: []].append(
                         number
                     )
                 }
@@ -144,7 +144,7 @@ extension PortOrders {
     }
 
     /// Writes each order's latest step to the records of its numbers.
-    private func tidy(_ entries: [Versioned<PortOrderRecord>]) async -> [RegisterKey: Setback] {
+    private func tidy(_ entries: [Versioned<PortRecord>]) async -> [RegisterKey: Setback] {
         // Decide this first: a due date may pass while the numbers are being updated.
         let atLastStep = entries.filter { $0.record.state != .moving || $0.record.dueAt <= records.now }
         let unfinished = await orderBook.settle(entries.map { ($0.record.allNumbers, $0.record) })

@@ -43,7 +43,7 @@ public final class PortOrders: Sendable {
         let request: RegistryRequest
         let listed: [TelephoneNumber]?
         fileprivate let routing: PortOrderRouting.Changes
-        fileprivate let earlier: PortOrderRecord?
+        fileprivate let earlier: PortRecord?
         fileprivate var routed: Plan?
     }
 
@@ -84,7 +84,7 @@ public final class PortOrders: Sendable {
         let listed = draft.numbers.map { [TelephoneNumber].sortedOnce($0) }
         let place = place(draft, listed ?? [], to: gaining, from: gaining, request)
         try refuse(place.refusal(at: records.now))
-        var earlier: PortOrderRecord?
+        var earlier: PortRecord?
         if let id = draft.corrects { earlier = try await original(id, gaining: gaining, request.caller) }
         let rows = await ports.numbers.customers.withoutStrangers(
             draft.routing,
@@ -138,7 +138,7 @@ public final class PortOrders: Sendable {
     }
 
     /// Checks the routing of an order, and returns a report that has nothing else.
-    private func plan(_ place: PlacePortOrder, correcting earlier: PortOrderRecord?) throws(RequestFailure) -> Plan {
+    private func plan(_ place: PlacePortOrder, correcting earlier: PortRecord?) throws(RequestFailure) -> Plan {
         let numbering = records.tables.policy.numbering
         let countries = Set(place.numbers.map { numbering.plan(of: $0)?.code ?? 1 })
         guard countries.count <= 1 else {
@@ -196,7 +196,7 @@ public final class PortOrders: Sendable {
         let key = RegisterKeys.key(portOrder: Self.id(of: request))
         // On a retry, the numbers may already be bound or ported, so only the port order's record shows what the
         // request did.
-        if let placed = try await records.read(key, as: PortOrderRecord.self) {
+        if let placed = try await records.read(key, as: PortRecord.self) {
             let again = self.place(draft, numbers, to: gaining, from: placed.losing, request)
             return report(of: try await records.shown(records.run(key, again.decide), at: key, to: request))
         }
@@ -209,7 +209,7 @@ public final class PortOrders: Sendable {
             place.unportable[obstacles[0].code, default: []].append(number)
         }
         if case .write(let order) = place.decide(current: nil, version: 0),
-            order.content(over: nil).count > PortOrderRecord.byteLimit
+            order.content(over: nil).count > PortRecord.byteLimit
         {
             let rule = "span too many ranges for one order; split them into several orders with the same due date"
             throw .invalid("numbers", value: "\(place.numbers.count)", rule: rule)
@@ -246,16 +246,16 @@ public final class PortOrders: Sendable {
             policy: ports.policy,
             calendar: calendar(of: numbers)
         )
-        place.corrects = draft.corrects
+        (place.corrects, place.list) = (draft.corrects, draft.list)
         place.isDueAtEarliest = draft.dueAt == nil
         place.routing = draft.routing
         // The PIN's validity is known only after the PIN has been checked.
-        if draft.pin != nil { place.pin = PortOrderPIN(hash: nil, coolsUntil: .epoch) }
+        if draft.pin != nil { place.pin = VerifiedPIN(hash: nil, coolsUntil: .epoch) }
         place.isWholePIN = draft.pin != nil && draft.numbers == nil
         return place
     }
 
-    private func report(of entry: Versioned<PortOrderRecord>) -> PortOrderReport {
+    private func report(of entry: Versioned<PortRecord>) -> PortOrderReport {
         let order = entry.record
         return PortOrderReport(
             order: entry,
@@ -267,72 +267,32 @@ public final class PortOrders: Sendable {
         )
     }
 
-    // MARK: - Changing
-
-    /// Applies a carrier's action to all or some numbers of an order.
-    package func change(
-        _ id: Identifier,
-        _ step: ChangePortOrder.Step,
-        numbers: [TelephoneNumber]? = nil,
-        remarks: String? = nil,
-        seenReschedulings: UInt32? = nil,
-        _ request: RegistryRequest
-    ) async throws(RequestFailure) -> Versioned<PortOrderRecord> {
-        try await requesting {
-            let remarks = try PortDetails.text(remarks, "remarks", atMost: PortDetails.remarksLength)
-            return try await ports.changeOrder(
-                id,
-                step,
-                numbers: numbers,
-                remarks: remarks,
-                seenReschedulings: seenReschedulings,
-                request
-            )
-        }
-    }
-
-    /// Changes what an order's numbers get at the instant of the port.
-    package func setRouting(
-        of id: Identifier,
-        _ changes: PortOrderRouting.Changes,
-        _ request: RegistryRequest
-    ) async throws(RequestFailure) -> Versioned<PortOrderRecord> {
-        try await ports.setRouting(ofOrder: id, changes, isList: true, request)
-    }
-
-    /// Whether the caller could change the routing of an order that was just read.
-    package func allowsRouting(of entry: Versioned<PortOrderRecord>, caller: Caller) -> Bool {
-        records.refusal(for: caller, on: entry) {
-            SetPortRouting.OfOrder(context: records.context($0), changes: .none).decide
-        } == nil
-    }
-
     // MARK: - Reading
 
     /// Returns a port order, limited to the parts that the caller may see. The gaining and losing carriers, system
     /// administrators and auditors can read a port order.
-    package func show(_ id: Identifier, caller: Caller) async throws(RequestFailure) -> Versioned<PortOrderRecord> {
-        let entry = try await PortOrderRecord.latest(id, in: records)
+    package func show(_ id: Identifier, caller: Caller) async throws(RequestFailure) -> Versioned<PortRecord> {
+        let entry = try await PortRecord.latest(id, in: records)
         guard mayRead(entry.record, caller) else { throw .rejected(.notFound) }
         return entry.visible(to: caller)
     }
 
     /// Returns the plan of an order's numbers, if the caller can route them.
     package func plan(of id: Identifier, for caller: Caller) async -> NumberingPlan? {
-        guard let order = try? await records.read(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self),
+        guard let order = try? await records.read(RegisterKeys.key(portOrder: id), as: PortRecord.self),
             caller.mayRoutePort(to: order.gaining)
         else { return nil }
         return order.numbers.first.flatMap(records.tables.policy.plan(of:))
     }
 
-    func mayRead(_ order: PortOrderRecord, _ caller: Caller) -> Bool {
+    func mayRead(_ order: PortRecord, _ caller: Caller) -> Bool {
         [order.gaining, order.losing].contains {
             records.denial(of: .listPorts, caller: caller, resource: .init(ocn: $0)) == nil
         }
     }
 
     /// Returns the time zone for displaying an order's times.
-    package func zone(of order: PortOrderRecord) -> CivilZone { TimeZones.zone(of: order, in: records) }
+    package func zone(of order: PortRecord) -> CivilZone { TimeZones.zone(of: order, in: records) }
 
     /// Returns the business calendar for the location of an order's numbers.
     package func calendar(of numbers: [TelephoneNumber]) -> BusinessCalendar {

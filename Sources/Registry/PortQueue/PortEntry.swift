@@ -50,19 +50,27 @@ public struct PortEntry: Sendable {
     /// For a port that awaits the answer of the list's reader.
     package internal(set) var verdict: PortVerdict?
 
-    /// Whether the port of a single number took place and was then reversed.
-    public private(set) var isReversed = false
+    /// Whether the port took place and was then reversed.
+    public internal(set) var isReversed = false
     /// The numbers that the losing carrier rejected from an order, by reason.
-    package private(set) var rejections: [PortOrderRemoval] = []
+    package private(set) var rejections: [PortRemoval] = []
     /// When the request for an earlier date lapses, if there is one.
     private var proposalLapsesAt: Timestamp?
     /// When the gaining carrier can choose *Port now*, or `nil` while an approval is missing.
     package private(set) var portNowFrom: Timestamp?
     /// The party that wrote the latest remark while the port takes more.
     package internal(set) var lastRemarkBy: PortParty?
+    /// Whether no step has followed that remark.
+    package private(set) var hasNewRemark: Bool = false
+    package private(set) var list: Identifier?
+    private var isSimple: Bool = false
+    /// The first number that has not left the port.
+    private(set) var portedNumber: TelephoneNumber?
     /// The carrier that must answer a request to reverse a port.
     private var respondent: OCN?
-    let customer: CustomerID?
+    /// The customers of both carriers: the first number's, the one that it had until the port, and those in the routing.
+    var customers: [CustomerID] = []
+
     /// The next time-driven change, or `nil` if the port has ended.
     private let nextEventAt: Timestamp?
 
@@ -75,61 +83,46 @@ public struct PortEntry: Sendable {
         public let until: Timestamp
     }
 
+    /// The work of reading the entry, counted in small records.
+    var cost: Int { 1 + numbers.count / 200 + (failure?.count ?? 0) / 20 }
+
     /// Returns `nil` if the number has no port of its own.
     init?(_ stored: NumberRecord, _ policy: PortingPolicy, at now: Timestamp) {
         let record = stored.settled(at: now)
-        guard let port = record.port, port.order == nil else { return nil }
-        subject = .number(record.number)
-        numbers = [record.number]
-        count = 1
-        gaining = port.gaining
-        losing = port.losing
-        state = port.state
-        hasPIN = port.hasPIN
-        requestedAt = port.requestedAt
-        dueAt = port.dueAt
-        changedAt = port.changedAt
-        details = port.details.readable.withoutConversation
-        cause = port.cause
-        customer = record.customer
-        nextEventAt = port.deadline
-        proposalLapsesAt = port.proposal(at: now) == nil ? nil : port.proposalLapsesAt
-        portNowFrom = state == .requested ? nil : port.portNowFrom
-        lastRemarkBy =
-            policy.takesRemarks(in: state, since: changedAt, at: now) ? port.details.conversation.last?.party : nil
-        isReversed = port.isReversed
-        let until = port.changedAt.adding(days: policy.resubmissionDays)
+        guard record.port?.order == nil, let port = record.asPort(at: now) else { return nil }
         // A merger may have given the number to the gaining carrier since.
-        let isWanted = port.needsCorrection && record.ocn != port.gaining
-        failure = isWanted && now < until ? Failure(count: 1, state: port.state, until: until) : nil
+        self.init(port, uncorrected: record.ocn == port.gaining ? 0 : 1, customer: record.customer, policy, at: now)
+        isReversed = record.port?.isReversed == true
     }
 
-    /// `uncorrected` counts the failed numbers that no later order has requested again.
-    init(_ order: PortOrderRecord, uncorrected: Int, customer: CustomerID?, _ policy: PortingPolicy, at now: Timestamp)
-    {
-        subject = .order(order.id)
-        numbers = order.allNumbers
-        count = order.count > 0 ? order.count : numbers.count
-        gaining = order.gaining
-        losing = order.losing
-        state = order.state.portState
-        hasPIN = order.pin != nil
-        requestedAt = order.placedAt
-        dueAt = order.dueAt
-        changedAt = order.changedAt
-        reference = order.reference?.unlessSealed
-        details = order.details.readable.withoutConversation
-        cause = order.lastFailure?.cause
-        rejections = order.removals.filter { $0.state == .rejected }
-        self.customer = customer
-        proposalLapsesAt = order.proposalLapsesAt
+    /// `uncorrected` counts the failed numbers that no later port has requested again.
+    init(_ port: PortRecord, uncorrected: Int, customer: CustomerID?, _ policy: PortingPolicy, at now: Timestamp) {
+        subject = port.isInNumber ? .number(port.allNumbers[0]) : .order(port.id)
+        (list, isSimple, portedNumber) = (port.list, port.isSimple, port.agreed.first)
+        numbers = port.allNumbers
+        count = port.count > 0 ? port.count : numbers.count
+        gaining = port.gaining
+        losing = port.losing
+        state = port.status
+        hasPIN = port.pin != nil
+        requestedAt = port.placedAt
+        dueAt = port.dueAt
+        changedAt = port.changedAt
+        reference = port.reference?.unlessSealed
+        details = port.details.readable.withoutConversation
+        cause = port.cause
+        rejections = port.removals.filter { $0.state == .rejected }
+        customers = [customer].compactMap(\.self) + port.routing.customers.sorted { $0.description < $1.description }
+        proposalLapsesAt = port.proposalLapsesAt
         lastRemarkBy =
-            policy.takesRemarks(in: state, since: changedAt, at: now) ? order.details.conversation.last?.party : nil
-        portNowFrom = state == .requested ? nil : order.portNowFrom
-        nextEventAt = state == .requested ? order.answerDeadline : state.isOpen ? order.dueAt : nil
-        failure = order.lastFailure.flatMap { last in
+            policy.takesRemarks(in: state, since: changedAt, at: now) ? port.details.conversation.last?.party : nil
+        portNowFrom = state == .requested ? nil : port.portNowFrom
+        nextEventAt = port.deadline
+        let lastStep: Timestamp = port.removals.map(\.at).reduce(changedAt, max)
+        hasNewRemark = lastStep <= port.details.conversation.last?.time ?? .epoch
+        failure = port.lastFailure.flatMap { last in
             let until = last.at.adding(days: policy.resubmissionDays)
-            guard order.needsCorrection, uncorrected > 0, now < until else { return nil }
+            guard port.needsCorrection, uncorrected > 0, now < until else { return nil }
             return Failure(count: uncorrected, state: last.state.portState, until: until)
         }
     }
@@ -149,7 +142,7 @@ public struct PortEntry: Sendable {
         changedAt = reversal.requestedAt
         details = .none
         cause = nil
-        customer = nil
+
         nextEventAt = reversal.respondBy
         respondent = reversal.respondent
         failure = nil
@@ -175,7 +168,7 @@ public struct PortEntry: Sendable {
             entry.task = .correct
             // The numbers that failed in an order can port with the others only if they are corrected in time.
             entry.deadline = isOrder && now < dueAt ? min(dueAt, failure.until) : failure.until
-        } else if state == .requested, isOrder, dueAt < now.adding(days: 1) {
+        } else if state == .requested, !isSimple, dueAt < now.adding(days: 1) {
             entry.task = .followUp
         }
         return entry

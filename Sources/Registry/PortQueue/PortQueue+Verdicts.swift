@@ -3,7 +3,7 @@ import Wire
 
 /// Only the losing carrier gets a verdict, and only while it can answer or dispute a port that has no PIN.
 extension PortQueue {
-    package func verdict(on order: PortOrderRecord, for caller: Caller) async -> PortVerdict? {
+    package func verdict(on order: PortRecord, for caller: Caller) async -> PortVerdict? {
         records.mayCompare(caller, as: order.losing) ? await records.verdict(on: order) : nil
     }
 
@@ -12,8 +12,9 @@ extension PortQueue {
     }
 
     /// Adds verdicts to the entries that await the caller's answer, for as many numbers as one order can have.
+    /// Also looks up which orders were reversed.
     func checked(_ entries: [PortEntry], for caller: Caller) async -> [PortEntry] {
-        var (entries, budget) = (entries, PortOrderRecord.maximumCount)
+        var (entries, budget) = (entries, PortRecord.maximumCount)
         for index in entries.indices where entries[index].task == .respond && entries[index].count <= budget {
             budget -= entries[index].count
             switch entries[index].subject {
@@ -21,12 +22,20 @@ extension PortQueue {
                 let stored = records.local(RegisterKeys.key(number), as: NumberRecord.self)
                 entries[index].verdict = stored.flatMap { verdict(onPortOf: $0.record, for: caller) }
             case .order(let id):
-                guard let stored = records.local(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self) else {
+                guard let stored = records.local(RegisterKeys.key(portOrder: id), as: PortRecord.self) else {
                     continue
                 }
                 entries[index].verdict = await verdict(on: stored.record, for: caller)
             case .reversal: break
             }
+        }
+        for index in entries.indices where entries[index].state == .completed {
+            guard case .order(let id) = entries[index].subject,
+                let order = records.local(RegisterKeys.key(portOrder: id), as: PortRecord.self)?.record
+            else { continue }
+            entries[index].isReversed = await reversals.reversedNumbers(of: order, checksNumbers: false).isSuperset(
+                of: order.numbers
+            )
         }
         return entries
     }

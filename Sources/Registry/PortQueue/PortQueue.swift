@@ -49,16 +49,9 @@ public final class PortQueue: Sendable {
         if let search { entries += await named(by: search, in: scope) }
         var (seen, names) = (Set<PortEntry.Subject>(), [CustomerID: String]())
         var matching: [PortEntry] = []
-        for var entry in entries where seen.insert(entry.subject).inserted && query.admits(entry, of: ocn) {
+        for stored in entries where seen.insert(stored.subject).inserted && query.admits(stored, of: ocn) {
             // Remove what the caller may not see before searching, so that a search cannot reveal it either.
-            let stake = Stake(of: caller, between: entry.gaining, and: entry.losing)
-            if !NumberPort.detailsAccess.admits(caller, with: stake) {
-                (entry.reference, entry.details, entry.lastRemarkBy) = (nil, .none, nil)
-            }
-            if let id = entry.customer, caller.isCarrier(id.ocn) {
-                entry.customerName = names[id] ?? customers.known(id, caller: caller)?.name
-                names[id] = entry.customerName
-            }
+            let entry: PortEntry = visible(stored, to: caller, &names)
             if search?.matches(entry) ?? true { matching.append(entry) }
         }
         let shown = order(of: matching, query, ocn).dropFirst(max(0, query.offset)).prefix(max(0, query.limit))
@@ -72,41 +65,53 @@ public final class PortQueue: Sendable {
         )
     }
 
-    /// Lists the queue for a program. A page ends early rather than leave out a verdict.
-    package func page(_ query: PortQueueQuery, caller: Caller) async throws(RequestFailure) -> (
-        PortQueuePage, next: PortQueuePosition?
-    ) {
-        var page = try await list(query, withVerdicts: false, caller: caller)
-        var compared = 0
-        let fitting = page.entries.prefix { entry in
-            if entry.task == .respond { compared += entry.count }
-            return compared <= PortOrderRecord.maximumCount
+    func visible(_ stored: PortEntry, to caller: Caller, _ names: inout [CustomerID: String]) -> PortEntry {
+        var entry: PortEntry = stored
+        if !NumberPort.detailsAccess.admits(caller, with: Stake(of: caller, between: entry.gaining, and: entry.losing))
+        {
+            (entry.reference, entry.details, entry.lastRemarkBy) = (nil, .none, nil)
         }
-        page.entries = await checked(Array(fitting), for: caller)
-        let last = fitting.count < page.total ? fitting.last : nil
-        return (page, last.map(PortQueuePosition.init(of:)))
+        if let id = entry.customers.first(where: { caller.isCarrier($0.ocn) }) {
+            entry.customerName = names[id] ?? customers.known(id, caller: caller)?.name
+            names[id] = entry.customerName
+        }
+        return entry
     }
 
-    /// Returns the name of the caller's own customer for each of the numbers that has one.
-    package func customers(of numbers: [TelephoneNumber], caller: Caller) async -> [TelephoneNumber: CustomerRecord] {
+    /// Returns the caller's own customer for each of a port's numbers that has one, or had one until it was ported away.
+    package func customers(of numbers: [TelephoneNumber], in port: PortRecord, caller: Caller) async
+        -> [TelephoneNumber: CustomerRecord]
+    {
         guard caller.carrier != nil else { return [:] }
+        let isPast: Bool = port.state == .completed && caller.isCarrier(port.losing)
         let ids = await records.registers.reading { view in
-            numbers.map { (view.record(RegisterKeys.key($0)) as NumberRecord?)?.customer }
+            numbers.map { number in
+                isPast && port.agreed.isSortedAndContains(number)
+                    ? view.customer(of: number, at: port.losing, until: port.dueAt)
+                    : (view.record(RegisterKeys.key(number)) as NumberRecord?)?.customer
+            }
         }
         var known: [CustomerID: CustomerRecord] = [:]
         for case let id? in Set(ids) { known[id] = customers.known(id, caller: caller) }
         return Dictionary(zip(numbers, ids).compactMap { number, id in id.flatMap { known[$0] }.map { (number, $0) } })
-        {
-            first,
-            _ in first
-        }
+        { $1 }
+    }
+
+    /// Returns the pending and most recent ports of one of the caller's customers, in either direction.
+    package func ports(of customer: CustomerID, limit: Int, caller: Caller) async throws(RequestFailure) -> [PortEntry]
+    {
+        var query = PortQueueQuery(view: .all, limit: limit)
+        (query.ocn, query.customer) = (customer.ocn, (customer, await numbers(of: customer)))
+        return try await list(query, withVerdicts: false, caller: caller).entries
     }
 
     /// Reads the ports that a search names exactly, which finds them even if they are beyond a snapshot's limit.
     private func named(by search: PortSearch, in scope: PortSnapshot.Scope) async -> [PortEntry] {
         await records.registers.reading { [policy, now = records.now] view in
             scope.seen(
-                search.subjects(in: view).compactMap { PortSnapshot.entry(of: $0, view, policy, at: now) },
+                search.subjects(in: view).compactMap {
+                    PortSnapshot.entry(of: $0, for: scope.ocn, view, policy, at: now)
+                },
                 at: now
             )
         }
@@ -138,30 +143,19 @@ public final class PortQueue: Sendable {
 
     // MARK: - Changing
 
-    /// Dismisses a failed port, or the failed numbers of an order, so that it no longer asks for attention.
-    @discardableResult
-    package func dismiss(_ subject: PortEntry.Subject, _ request: RegistryRequest) async throws(RequestFailure)
-        -> UInt64
-    {
-        let dismiss = DismissPort(context: records.context(request))
-        switch subject {
-        case .number(let number):
-            return try await records.run(RegisterKeys.key(number), dismiss.decide(number:version:)).version
-        case .reversal: throw .rejected(.portState(.requested))
-        case .order(let id):
-            _ = try await portOrders.show(id, caller: request.caller)
-            return try await records.run(RegisterKeys.key(portOrder: id), dismiss.decide(order:version:)).version
-        }
-    }
-
     /// Makes the caller's next list and counts include the change that the caller has just made, even in a queue that
     /// is large enough to be cached.
     package func noteChange(by caller: Caller) { snapshots.forget(caller.ocn) }
 }
 
 extension PortQueueQuery {
-    fileprivate func admits(_ entry: PortEntry, of ocn: OCN?) -> Bool {
-        guard view.includes(entry) else { return false }
+    func admits(_ entry: PortEntry, of ocn: OCN?) -> Bool {
+        guard view.includes(entry), list == nil || list == entry.list else { return false }
+        if let (id, numbers) = customer, !entry.customers.contains(id),
+            !entry.state.isOpen || numbers.isDisjoint(with: entry.numbers)
+        {
+            return false
+        }
         if let after, PortQueuePosition(of: entry) <= after { return false }
         guard let side, let ocn else { return true }
         return ocn == (side == .gaining ? entry.gaining : entry.losing)

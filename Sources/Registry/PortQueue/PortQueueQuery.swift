@@ -1,6 +1,12 @@
 import Numbering
 
-/// The filters and the order of a list of ports and port orders.
+/// A carrier's role in a port.
+public enum PortSide: CaseIterable, Sendable {
+    case gaining
+    case losing
+}
+
+/// The filters and the order of a list of ports.
 public struct PortQueueQuery: Sendable {
     /// The part of the queue to list. `attention`, `waiting` and `scheduled` together make up `open`.
     public enum View: String, CaseIterable, Sendable {
@@ -46,7 +52,11 @@ public struct PortQueueQuery: Sendable {
     public var text: String?
     /// The numbers that `text` stands for, if it is a range or a list.
     package var numbers: Set<TelephoneNumber> = []
-    public var side: PortsQuery.Side?
+    public var side: PortSide?
+    /// Limits the list to the ports that one list of numbers has started.
+    package var list: Identifier?
+    /// Limits the list to a customer's ports. The numbers are those that it has now.
+    var customer: (id: CustomerID, numbers: Set<TelephoneNumber>)?
     public var sort = Sort.deadline
     public var isDescending = false
     /// How many matching entries to skip.

@@ -69,11 +69,15 @@ extension PortQueue {
         }
         // The names on the ports themselves are searched too, so a partial list of customers will do.
         for customer in await customers.search(for: text, limit: Self.customerLimit, caller: caller).outcome.found {
-            let prefix = RegistryIndex.numbers(of: customer.id, digits: "")
-            let limit = records.limits.customerNumbersPerRequest
-            let rows = await records.registers.scan(index: prefix).first(limit)
-            search.numbers.formUnion(rows.compactMap { RegistryIndex.read($0)?.number })
+            search.numbers.formUnion(await numbers(of: customer.id))
         }
         return search
+    }
+
+    func numbers(of customer: CustomerID) async -> Set<TelephoneNumber> {
+        let rows = await records.registers.scan(index: RegistryIndex.numbers(of: customer, digits: "")).first(
+            records.limits.customerNumbersPerRequest
+        )
+        return Set(rows.compactMap { RegistryIndex.read($0)?.number })
     }
 }

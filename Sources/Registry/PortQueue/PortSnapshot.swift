@@ -41,75 +41,43 @@ struct PortSnapshot: Sendable {
     private(set) var cost = 0
     let asOf: Timestamp
 
-    private var subjects: Set<PortEntry.Subject> = []
-
-    /// The maximum cost of reading one of the index's lists.
-    private let listLimit: Int
-
+    /// `listLimit` is the most that reading one of the index's lists may cost.
     init(_ scope: Scope, _ view: any LocalView, _ policy: PortingPolicy, at now: Timestamp, listLimit: Int) {
         asOf = now
-        self.listLimit = listLimit
-        // Every port has one gaining carrier, so that side alone lists all carriers' ports.
-        for side in scope.ocn == nil && scope.hidden.isEmpty ? [.gaining] : PortsQuery.Side.allCases {
-            read(RegistryIndex.ports(side, isEnded: scope.isEnded, of: scope.ocn), areOrders: false)
-            read(RegistryIndex.portOrders(side, isEnded: scope.isEnded, of: scope.ocn), areOrders: true)
-        }
-        if let ocn = scope.ocn, !scope.isEnded {
-            let oldest = RegistryIndex.newestFirst(now.adding(days: -policy.resubmissionDays))
-            let (ports, orders) = (RegistryIndex.failedPorts(of: ocn), RegistryIndex.failedPortOrders(of: ocn))
-            read(ports, before: ports + oldest, areOrders: false)
-            read(orders, before: orders + oldest, areOrders: true)
-            readReversals(of: ocn, view, policy)
+        var subjects: Set<PortEntry.Subject> = []
+        for list in scope.lists(policy, at: now) {
+            let limit: Int = cost + listLimit
+            let unread: [UInt8]? = list.forEach(hiding: scope.hidden, in: view) { subject in
+                guard cost < limit else { return false }
+                let entry =
+                    subjects.insert(subject).inserted
+                    ? Self.entry(of: subject, for: scope.ocn, view, policy, at: now) : nil
+                if let entry { entries.append(entry) }
+                cost += entry?.cost ?? 1
+                return true
+            }
+            isComplete = isComplete && unread == nil
         }
         entries = scope.seen(entries, at: now)
-        subjects = []
-
-        func read(_ prefix: [UInt8], before end: [UInt8]? = nil, areOrders: Bool) {
-            // Each row has a kind, an OCN and a time before the number or the ID.
-            let head = prefix.count + (scope.ocn == nil ? 4 : 0) + RegistryIndex.timeLength
-            var rows = view.index(prefix: prefix, from: prefix)
-            let limit = cost + listLimit
-            while let row = rows.row, end.map(row.lexicographicallyPrecedes) ?? true {
-                if let next = RegistryIndex.end(of: scope.hidden, at: row, under: prefix) {
-                    rows = view.index(prefix: prefix, from: next)
-                    continue
-                }
-                guard cost < limit else { return isComplete = false }
-                rows.next()
-                let text = row.dropFirst(head)
-                let subject: PortEntry.Subject? =
-                    areOrders
-                    ? Identifier(base32: String(decoding: text, as: UTF8.self)).map { .order($0) }
-                    : TelephoneNumber(utf8: text).map { .number($0) }
-                cost += 1
-                guard let subject, subjects.insert(subject).inserted,
-                    let entry = Self.entry(of: subject, view, policy, at: now)
-                else { continue }
-                entries.append(entry)
-                cost += entry.numbers.count / 200 + (entry.failure?.count ?? 0) / 20
-            }
-        }
     }
 
-    private mutating func readReversals(of ocn: OCN, _ view: any LocalView, _ policy: PortingPolicy) {
-        let prefix = RegistryIndex.openReversals(of: ocn)
-        // The rows of expired requests stay, and sort before the others.
-        let rows = view.index(prefix: prefix, from: prefix + RegistryIndex.text(of: asOf.millisecondsSinceEpoch))
-        let limit = cost + listLimit
-        while let row = rows.row {
-            guard cost < limit else { return isComplete = false }
-            rows.next()
-            let entry = RegistryIndex.trailingID(of: row).flatMap {
-                Self.entry(of: .reversal($0), view, policy, at: asOf)
-            }
-            if let entry { entries.append(entry) }
-            cost += 1 + (entry?.count ?? 0) / 200
-        }
-    }
-
-    /// Reads one port or order.
+    /// Reads one port for the queue of a carrier.
     static func entry(
         of subject: PortEntry.Subject,
+        for ocn: OCN?,
+        _ view: any LocalView,
+        _ policy: PortingPolicy,
+        at now: Timestamp
+    ) -> PortEntry? {
+        guard var entry = stored(subject, view, policy, at: now) else { return nil }
+        if let ocn, ocn == entry.losing, entry.state == .completed, let first = entry.portedNumber {
+            entry.customers += [view.customer(of: first, at: ocn, until: entry.dueAt)].compactMap(\.self)
+        }
+        return entry
+    }
+
+    private static func stored(
+        _ subject: PortEntry.Subject,
         _ view: any LocalView,
         _ policy: PortingPolicy,
         at now: Timestamp
@@ -120,7 +88,7 @@ struct PortSnapshot: Sendable {
         case .reversal(let id):
             return view.record(RegisterKeys.key(portReversal: id)).flatMap { PortEntry($0, at: now) }
         case .order(let id):
-            guard let stored: PortOrderRecord = view.record(RegisterKeys.key(portOrder: id)) else { return nil }
+            guard let stored: PortRecord = view.record(RegisterKeys.key(portOrder: id)) else { return nil }
             let order = stored.settled(at: now)
             let first = order.asked.first ?? order.agreed.first ?? order.removals.first?.numbers.first
             let holder: NumberRecord? = first.flatMap { view.record(RegisterKeys.key($0)) }
@@ -131,8 +99,22 @@ struct PortSnapshot: Sendable {
 }
 
 extension LocalView {
+    /// Returns the customer that a number had at a carrier, which the number forgets when it is ported away.
+    func customer(of number: TelephoneNumber, at ocn: OCN, until port: Timestamp) -> CustomerID? {
+        let key: RegisterKey = RegisterKeys.key(number)
+        guard let last = registers([key])[0]?.version.number else { return nil }
+        return (1...last).reversed().prefix(100).lazy
+            .compactMap { history(key, $0...$0).first.flatMap { NumberRecord(content: $0.content) } }
+            .first { $0.ocn == ocn && $0.updatedAt <= port }?.customer
+    }
+
     /// Reads and decodes one record.
     func record<Record: StoredRecord>(_ key: RegisterKey) -> Record? {
         registers([key])[0].flatMap { Record(content: $0.version.content) }
     }
+}
+
+extension Caller {
+    /// The carriers that a list of all carriers' ports leaves out.
+    func hiddenCarriers(inListOf ocn: OCN?) -> Set<OCN> { ocn == nil ? enforcedBoundary?.otherCarriers ?? [] : [] }
 }

@@ -101,9 +101,9 @@ extension PortQueue {
     }
 
     /// Returns the steps of a port order. The timeline is empty if the caller may not see the order.
-    package func timeline(of entry: Versioned<PortOrderRecord>, caller: Caller) async -> PortTimeline {
+    package func timeline(of entry: Versioned<PortRecord>, caller: Caller) async -> PortTimeline {
         guard portOrders.mayRead(entry.record, caller) else { return PortTimeline() }
-        let versions: [PortOrderRecord] = await versions(
+        let versions: [PortRecord] = await versions(
             RegisterKeys.key(portOrder: entry.record.id),
             through: entry.version
         )
@@ -118,7 +118,7 @@ extension PortQueue {
             remarks(in: entry.record.visible(to: caller).details, versions.map { ($0.details, $0.provenance) }, caller)
         )
         for correction in await portOrders.corrections(of: entry.record, caller: caller).orders {
-            let first: [PortOrderRecord] = await self.versions(RegisterKeys.key(portOrder: correction.id), through: 1)
+            let first: [PortRecord] = await self.versions(RegisterKeys.key(portOrder: correction.id), through: 1)
             for placed in first {
                 let event = PortEvent(
                     kind: .resubmitted,
@@ -159,7 +159,7 @@ extension PortQueue {
         return asked + signed(PortEvent(kind: kind, time: answered.updatedAt, party: answered.answeredBy), answered)
     }
 
-    private func reversalEvents(_ subject: ReversalSubject, _ port: CompletedPort?, _ caller: Caller) async
+    private func reversalEvents(_ subject: PortAddress, _ port: CompletedPort?, _ caller: Caller) async
         -> [PortEvent]
     {
         guard let port else { return [] }
@@ -256,7 +256,7 @@ extension NumberPort {
 
     private func kind(after former: PortState) -> PortEvent.Kind? {
         switch state {
-        case _ where former == .cancelled: .restored
+        case _ where former == .cancelled && state != .requested: .restored
         case .requested: .resubmitted
         case .approved: former == .conflict && changedBy == .gaining ? .resubmitted : nil
         case .conflict: .disputed
@@ -270,9 +270,9 @@ extension NumberPort {
     }
 }
 
-extension PortOrderRecord {
+extension PortRecord {
     /// Returns the steps from the version `former` to this version.
-    fileprivate func events(after former: PortOrderRecord?) -> [PortEvent] {
+    fileprivate func events(after former: PortRecord?) -> [PortEvent] {
         var events: [PortEvent] = []
         func add(_ kind: PortEvent.Kind, _ time: Timestamp, _ party: PortParty?, count: Int? = nil) {
             events.append(PortEvent(kind: kind, time: time, party: party, count: count))
@@ -298,6 +298,12 @@ extension PortOrderRecord {
             if dueAt != former.dueAt {
                 add(isPortNow(after: former) ? .broughtForward : .rescheduled(to: dueAt), provenance.time, changedBy)
             }
+            if state == .conflict, former.state != .conflict {
+                add(.disputed, changedAt, changedBy)
+                events[events.count - 1].cause = conflictCause
+            } else if former.state == .conflict, state != .conflict, state.isOpen, approved == 0 {
+                add(provenance.operation == .approvePort ? .approved : .resubmitted, provenance.time, changedBy)
+            }
             if amendment(after: former) == .corrected { add(.corrected, provenance.time, provenance.party(.gaining)) }
             if let proposedDueAt, proposedDueAt != former.proposedDueAt {
                 add(.dateProposed(proposedDueAt), provenance.time, .gaining)
@@ -309,7 +315,7 @@ extension PortOrderRecord {
             if state == .completed, former.state != .completed { add(.completed, dueAt, nil, count: count) }
             if isDismissed, !former.isDismissed { add(.dismissed, provenance.time, provenance.party(.gaining)) }
         }
-        let note = answer != former?.answer ? answer : remarks != former?.remarks ? remarks : nil
+        let note = answer != nil && answer != former?.answer ? answer : remarks != former?.remarks ? remarks : nil
         if !events.isEmpty { events[0].remarks = note }
         return events
     }

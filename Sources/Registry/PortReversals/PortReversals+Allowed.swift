@@ -3,7 +3,7 @@ import Numbering
 /// Tells interfaces which actions to offer for a reversal, by asking the commands that would run them.
 extension PortReversals {
     /// Whether the caller could ask to reverse a port. The request itself finds out which numbers can be returned.
-    package func allowsRequest(_ subject: ReversalSubject, of port: CompletedPort, caller: Caller) -> Bool {
+    package func allowsRequest(_ subject: PortAddress, of port: CompletedPort, caller: Caller) -> Bool {
         records.refusal(for: caller.proposing, on: nil) { request in
             RequestReversal(
                 context: records.context(request),

@@ -7,7 +7,7 @@ extension PortReversals {
     ///
     /// A number that was reversed on its own is found only by reading every number, which happens if `checksNumbers`
     /// is set or the order has a reversal of its own.
-    package func reversedNumbers(of order: PortOrderRecord, checksNumbers: Bool) async -> Set<TelephoneNumber> {
+    package func reversedNumbers(of order: PortRecord, checksNumbers: Bool) async -> Set<TelephoneNumber> {
         guard let port = CompletedPort(order, at: records.now) else { return [] }
         let completed = await reversals(about: .order(order.id)).filter { $0.record.state == .completed }
         var reversed = Set(completed.flatMap(\.record.numbers))

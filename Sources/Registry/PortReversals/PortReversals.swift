@@ -16,7 +16,7 @@ public struct PortReversals: Sendable {
     ///
     /// If the other carrier has already asked, this request approves that one.
     package func request(
-        _ subject: ReversalSubject,
+        _ subject: PortAddress,
         cause: PortReversalRecord.Cause,
         _ request: RegistryRequest
     ) async throws(RequestFailure) -> Versioned<PortReversalRecord> {
@@ -39,7 +39,7 @@ public struct PortReversals: Sendable {
 
     /// With `portedAt`, only the port of that time is reversed.
     func request(
-        _ subject: ReversalSubject,
+        _ subject: PortAddress,
         cause: PortReversalRecord.Cause,
         portedAt: Timestamp?,
         _ request: RegistryRequest
@@ -116,7 +116,7 @@ public struct PortReversals: Sendable {
     }
 
     /// Returns the ID for a request that follows `attempt` closed requests to reverse the same port.
-    private func id(of subject: ReversalSubject, _ port: CompletedPort, _ numbers: [TelephoneNumber], attempt: Int)
+    private func id(of subject: PortAddress, _ port: CompletedPort, _ numbers: [TelephoneNumber], attempt: Int)
         -> Identifier
     {
         // The losing carrier is left out, because a merger can change it between the two requests.
@@ -125,7 +125,7 @@ public struct PortReversals: Sendable {
     }
 
     /// An order with one number can be reversed under either name. This returns the other one.
-    private func twin(of subject: ReversalSubject) -> ReversalSubject? {
+    private func twin(of subject: PortAddress) -> PortAddress? {
         func only(in id: Identifier) -> TelephoneNumber? {
             ports.orderBook.localPortOrder(id).flatMap { $0.count == 1 ? $0.numbers.first : nil }
         }
@@ -171,7 +171,7 @@ public struct PortReversals: Sendable {
 
     /// An administrator turns to the other companies if it has no side in a port, approves its own request, or asks again
     /// after a refusal.
-    private func motion(toReverse subject: ReversalSubject, cause: PortReversalRecord.Cause, _ request: RegistryRequest)
+    private func motion(toReverse subject: PortAddress, cause: PortReversalRecord.Cause, _ request: RegistryRequest)
         async throws(RequestFailure) -> Motion
     {
         let (port, numbers) = try await completedPort(subject, caller: request.caller)
@@ -213,13 +213,13 @@ public struct PortReversals: Sendable {
     }
 
     /// Returns the port that a reversal of `subject` would undo, and the numbers that it ported.
-    private func completedPort(_ subject: ReversalSubject, caller: Caller) async throws(RequestFailure) -> (
+    private func completedPort(_ subject: PortAddress, caller: Caller) async throws(RequestFailure) -> (
         port: CompletedPort, numbers: [TelephoneNumber]
     ) {
         let (stored, numbers, state, denial): (CompletedPort?, [TelephoneNumber], PortState, Refusal?)
         switch subject {
         case .order(let id):
-            let order = try await PortOrderRecord.latest(id, in: records).record
+            let order = try await PortRecord.latest(id, in: records).record
             (stored, numbers, state) = (CompletedPort(order, at: records.now), order.numbers, order.state.portState)
             denial = order.isReadable(by: caller) ? nil : .notFound
         case .number(let number):
@@ -325,7 +325,7 @@ public struct PortReversals: Sendable {
     }
 
     /// Returns the latest reversals of a number or a port order that the caller can see, newest first.
-    package func reversals(about subject: ReversalSubject, caller: Caller) async -> [Versioned<PortReversalRecord>] {
+    package func reversals(about subject: PortAddress, caller: Caller) async -> [Versioned<PortReversalRecord>] {
         await reversals(about: subject).filter { $0.record.isReadable(by: caller) }
     }
 

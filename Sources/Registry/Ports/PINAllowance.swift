@@ -7,7 +7,7 @@ import Wire
 ///
 /// Each comparison takes a slot in this node's memory, and a wrong PIN keeps its slot until the carrier's record counts
 /// it. There are as many slots as the carrier has wrong PINs left. So one node never exceeds the limit, even if it lags
-/// or can't write the count, and a crash leaves nothing behind. See rule K2 of `docs/concepts/PORTING.md`.
+/// or can't write the count, and a crash leaves nothing behind. See rule K2 of `docs/reference/PORT-RULES.md`.
 final class PINAllowance: Sendable {
     private struct Slots {
         var taken = 0

@@ -9,16 +9,16 @@ extension Ports {
     package func overview(of id: CustomerID, caller: Caller) async throws(RequestFailure) -> CustomerOverview {
         var overview = CustomerOverview()
         var ports: [String: PendingPort] = [:]
-        var orders: [Identifier: PortOrderRecord?] = [:]
+        var orders: [Identifier: PortRecord?] = [:]
         let now = records.now
         let isComplete = try await scanNumbers(of: id, caller) { stored in
             var record = stored.settled(at: now)
             var canStop = true
             if let orderID = record.boundOrder {
                 // A port order can hold 20,000 numbers, so each order is decoded only once.
-                let order: PortOrderRecord? =
+                let order: PortRecord? =
                     orders[orderID]
-                    ?? records.local(RegisterKeys.key(portOrder: orderID), as: PortOrderRecord.self)?.record
+                    ?? records.local(RegisterKeys.key(portOrder: orderID), as: PortRecord.self)?.record
                     .settled(at: now)
                 orders[orderID] = order
                 if let order {
@@ -64,23 +64,10 @@ extension Ports {
                 stopped.insert(number)
             }
         }
-        // A calendar is expensive to build, so the numbers in one time zone share one.
-        var calendars: [[String?]: BusinessCalendar] = [:]
+        // A cancellation depends on neither the porting policy nor the business calendar.
+        let cancel = ChangePort(context: context, step: .cancel, policy: policy, calendar: calendar(of: nil))
         let commands = numbers.map { number in
-            let plan = records.tables.policy.plan(of: number)
-            let zone = [plan?.country, records.tables.areaCode(of: number)?.timeZone ?? plan?.timeZone(of: number)]
-            let calendar = calendars[zone] ?? self.calendar(of: number)
-            calendars[zone] = calendar
-            // Only a step that reopens a port needs the gaining carrier's record.
-            let cancel = MovePort(
-                context: context,
-                number: number,
-                step: .cancel,
-                gainingRecord: nil,
-                policy: policy,
-                calendar: calendar
-            )
-            return Command<NumberRecord>(key: RegisterKeys.key(number)) {
+            Command<NumberRecord>(key: RegisterKeys.key(number)) {
                 [isStopped = stopped.contains(number)] current, version in
                 if isStopped, let current { return .repeated(current) }
                 guard let port = current?.port, portID == nil || portID == PendingPort.id(of: port, id) else {

@@ -4,34 +4,32 @@ import Wire
 
 /// A request to port one number on its own.
 package struct SinglePort: Sendable {
-    package let number: TelephoneNumber
+    let number: TelephoneNumber
     let pin: PINText?
     let details: PortDetails
     let routing: PortRouting.Changes
+    let list: Identifier?
 
-    package init(_ number: TelephoneNumber, pin: PINText?, details: PortDetails = .none, routing: PortRouting.Changes) {
-        (self.number, self.pin, self.details, self.routing) = (number, pin, details, routing)
+    package init(
+        _ number: TelephoneNumber,
+        pin: PINText?,
+        details: PortDetails = .none,
+        routing: PortRouting.Changes,
+        list: Identifier? = nil
+    ) {
+        (self.number, self.pin, self.details, self.routing, self.list) = (number, pin, details, routing, list)
     }
 }
 
 extension Ports {
     /// Requests ports of different numbers together. Each succeeds or fails on its own.
-    package func request(_ list: [SinglePort], to ocn: OCN?, isSimple: Bool, _ request: RegistryRequest) async
-        -> [Answer<Versioned<NumberRecord>>]
-    {
-        guard let gaining = ocn ?? request.caller.carrier else {
-            return list.map { _ in .failure(.rejected(.field(.missingOCN))) }
-        }
-        return await self.request(list, to: gaining, isSimple: isSimple, limit: nil, request)
-    }
-
-    func request(
+    package func request(
         _ list: [SinglePort],
         to gaining: OCN,
         isSimple: Bool,
-        limit: WrongPINLimit?,
+        limit: WrongPINLimit? = nil,
         _ request: RegistryRequest
-    ) async -> [PortRun.Outcome] {
+    ) async -> [Answer<Versioned<NumberRecord>>] {
         let denials = list.compactMap { denial(ofPorting: $0.number, to: gaining, request.caller) }
         guard denials.count < list.count else { return denials.map { .failure(.rejected($0)) } }
         // The carrier may just have changed whether it takes ports from subscribers.
@@ -67,6 +65,7 @@ extension Ports {
         let (number, routing) = (single.number, single.routing)
         try refuse(denial(ofPorting: number, to: gaining, request.caller))
         var port = try await command(porting: number, to: gaining, isSimple: isSimple, single.details, routing, request)
+        port.list = single.list
         guard let pin = single.pin else {
             port.unregistered = numbers.unregistered(number, for: request.caller)
             return .init(port, pin: nil)

@@ -54,7 +54,7 @@ extension Ports {
         }
         return orders.compactMapValues { last in
             guard let id = last.record.port?.order,
-                let order = records.local(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)?.record,
+                let order = records.local(RegisterKeys.key(portOrder: id), as: PortRecord.self)?.record,
                 order.requests.entry(for: request.id, of: Requester(request.caller))?.time ?? .epoch > earliest
             else { return nil }
             return Versioned(last.record.settled(at: records.now, under: order), version: last.version)

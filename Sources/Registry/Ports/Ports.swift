@@ -69,7 +69,8 @@ public final class Ports: Sendable {
         _ request: RegistryRequest
     ) async throws(RequestFailure) -> Versioned<NumberRecord> {
         let single = SinglePort(number, pin: pin, details: details, routing: routing)
-        return try await self.request([single], to: ocn, isSimple: isSimple, request)[0].get()
+        guard let gaining = ocn ?? request.caller.carrier else { throw .rejected(.field(.missingOCN)) }
+        return try await self.request([single], to: gaining, isSimple: isSimple, request)[0].get()
     }
 
     func command(
@@ -133,88 +134,6 @@ public final class Ports: Sendable {
             }
             return try await records.motion(to: .transfer(ocn, lrn: routing.routingNumber), command(request))
         }
-    }
-
-    /// Approves, rejects, disputes, cancels, restores or resubmits a port. `details` and `routing` correct a port that is
-    /// resubmitted.
-    package func move(
-        of number: TelephoneNumber,
-        _ step: MovePort.Step,
-        details: PortDetails? = nil,
-        routing: PortRouting.Changes = .none,
-        remarks typed: String? = nil,
-        _ request: RegistryRequest
-    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
-        let remarks = try await requesting { try PortDetails.text(typed, "remarks", atMost: PortDetails.remarksLength) }
-        // The local record only chooses where to try first. An order refuses a number that has left it, and a number's
-        // record refuses the step if the number is in an order.
-        let order = orderBook.localNumber(RegisterKeys.key(number), at: records.now)?.boundOrder
-        return try await self.step(on: number, in: order, request) {
-            try await move(of: number, step, in: $0, remarks: remarks, request)
-        } alone: {
-            try await move(single: number, step, details: details, routing: routing, remarks: remarks, request)
-        }
-    }
-
-    private func move(
-        single number: TelephoneNumber,
-        _ step: MovePort.Step,
-        details: PortDetails?,
-        routing: PortRouting.Changes,
-        remarks: String?,
-        _ request: RegistryRequest
-    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
-        try await records.deciding(about: number) {
-            let closed: NumberPort? =
-                switch step {
-                case .restore, .resubmit: try await records.read(RegisterKeys.key(number), as: NumberRecord.self)?.port
-                case .approve, .reject, .dispute, .cancel: nil
-                }
-            let gaining = closed?.gaining
-            let routing = try await prepared(routing, of: number, to: gaining, request)
-            var move = move(of: number, step, to: gaining, request)
-            move.routing = routing
-            move.removedCustomers = numbers.customers.removed(among: Set([closed?.routing.customer].compactMap(\.self)))
-            move.details = details
-            move.remarks = remarks
-            return try await records.run(RegisterKeys.key(number)) {
-                [move, isDryRun = records.isDryRun] (stored: NumberRecord?, version: UInt64) in
-                var current = stored
-                // Trying out an immediate approval must not show the losing carrier what the number would get.
-                if isDryRun, let port = stored?.port { current?.port?.routing = port.routing(for: request.caller) }
-                return move.decide(current: current, version: version)
-            }
-        }
-    }
-
-    /// Returns the reason a port action would be refused according to the local record, if any. The check applies the
-    /// same rules as `movePort` but changes nothing, so interfaces can use the result to offer only valid actions.
-    package func refusal(
-        ofPortStep step: MovePort.Step,
-        for entry: Versioned<NumberRecord>,
-        caller: Caller
-    ) -> Refusal? {
-        records.refusal(for: caller, on: entry) {
-            move(of: entry.record.number, step, to: entry.record.port?.gaining, $0).decide
-        }
-    }
-
-    /// Builds the command for one step of a port. `gaining` may be `nil` if the step does not depend on the gaining
-    /// carrier.
-    private func move(
-        of number: TelephoneNumber,
-        _ step: MovePort.Step,
-        to gaining: OCN?,
-        _ request: RegistryRequest
-    ) -> MovePort {
-        MovePort(
-            context: records.context(request),
-            number: number,
-            step: step,
-            gainingRecord: gaining.flatMap { records.tables.ocn($0)?.record },
-            policy: policy,
-            calendar: calendar(of: number)
-        )
     }
 
     /// Returns the business calendar for a number's location, which governs the deadlines of the number's port.

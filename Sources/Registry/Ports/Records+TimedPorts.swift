@@ -25,4 +25,30 @@ extension Records {
         }
         return keys
     }
+
+    /// Runs a command on the item's port, in whichever home that has.
+    func run(
+        onPortOf item: WorkItem,
+        _ inNumber: @escaping @Sendable (NumberRecord?, UInt64) -> Decision<NumberRecord>,
+        _ inOrder: @escaping @Sendable (PortRecord?, UInt64) -> Decision<PortRecord>
+    ) async throws(RequestFailure) {
+        if RegisterKeys.number(item.key) == nil {
+            try await run(item.key, inOrder)
+        } else {
+            try await run(item.key, inNumber)
+        }
+    }
+}
+
+extension WorkItem {
+    /// The port that the item's record decides, as it stands at a time.
+    func port(at now: Timestamp) -> (port: PortRecord, number: NumberRecord?)? {
+        guard RegisterKeys.number(key) != nil else {
+            return record(as: PortRecord.self).map { ($0.settled(at: now), nil) }
+        }
+        guard let number = record(as: NumberRecord.self)?.settled(at: now), number.port?.order == nil else {
+            return nil
+        }
+        return number.asPort(at: now).map { ($0, number) }
+    }
 }

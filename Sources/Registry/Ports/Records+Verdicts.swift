@@ -4,8 +4,8 @@ import Wire
 
 /// Compares port requests with the losing carrier's customers, from the local replica. Nobody else may learn the result.
 extension Records {
-    func verdict(on order: PortOrderRecord) async -> PortVerdict? {
-        guard order.pin == nil, order.state == .requested || order.state == .approved else { return nil }
+    func verdict(on order: PortRecord) async -> PortVerdict? {
+        guard order.pin == nil, [.requested, .approved, .conflict].contains(order.state) else { return nil }
         // A number can't change its customer while its port is pending.
         let found = await registers.reading { $0.registers(order.numbers.map { RegisterKeys.key($0) }) }
         var known: [CustomerID: CustomerRecord] = [:]

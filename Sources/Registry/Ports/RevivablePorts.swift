@@ -1,7 +1,7 @@
 import Numbering
 import Wire
 
-/// Knows which ended ports can still be restored, resubmitted or reversed, and so still need their routing, their
+/// Knows which ended ports can still be resubmitted or reversed, and so still need their routing, their
 /// customers and a carrier to answer for them. Erasures, mergers and the removal of customers all ask here.
 ///
 /// The answers come from the local replica. A lagging node can miss a reversal that was requested just before its deadline.
@@ -10,17 +10,17 @@ struct RevivablePorts {
 
     private var policy: PortingPolicy { records.tables.policy.porting }
 
-    /// A port that was canceled before this time can't be restored.
-    var restorableSince: Timestamp { records.now.adding(milliseconds: -policy.restoreWindow) }
+    /// A port that its gaining carrier canceled before this time can be resubmitted, but may have lost its routing.
+    var recentSince: Timestamp { records.now.adding(days: -1) }
 
     /// Whether a single port that did not take place can be tried again.
     func isRevivable(_ port: NumberPort) -> Bool {
         guard port.order == nil, !port.isReversed else { return false }
         return port.needsCorrection && isRecent(port.changedAt)
-            || port.state == .cancelled && port.cancelledIn != nil && port.changedAt > restorableSince
+            || port.state == .cancelled && port.cancelledIn != nil && port.changedAt > recentSince
     }
 
-    func isRevivable(_ order: PortOrderRecord) -> Bool { order.needsCorrection && isRecent(order.changedAt) }
+    func isRevivable(_ order: PortRecord) -> Bool { order.needsCorrection && isRecent(order.changedAt) }
 
     private func isRecent(_ time: Timestamp) -> Bool { records.now < time.adding(days: policy.resubmissionDays) }
 
@@ -30,7 +30,7 @@ struct RevivablePorts {
             && port.routing != PortRouting(routingNumber: port.routing.routingNumber)
     }
 
-    func needsRouting(_ order: PortOrderRecord, despite eraser: OCN?) async -> Bool {
+    func needsRouting(_ order: PortRecord, despite eraser: OCN?) async -> Bool {
         guard eraser != order.gaining, isRevivable(order), order.needsRouting else { return false }
         return await records.registers.reading { !PortOrderCorrections(of: order, in: $0).uncorrected.isEmpty }
     }
@@ -38,7 +38,7 @@ struct RevivablePorts {
     /// Whether a reversal of a number's port can still be requested, or is under way.
     func isReversible(_ port: CompletedPort, of number: TelephoneNumber) async -> Bool {
         if records.now < port.reversibleUntil(policy) { return true }
-        for case let subject? in [.number(number), port.order.map(ReversalSubject.order)] {
+        for case let subject? in [.number(number), port.order.map(PortAddress.order)] {
             if await PortReversals.reversals(about: subject, in: records).contains(where: {
                 $0.record.port == port && $0.record.isOpen(at: records.now)
             }) {
@@ -61,7 +61,7 @@ struct RevivablePorts {
 
     /// Returns a number that such a port would give to a customer, among its carrier's latest ports.
     func number(returningTo customer: CustomerID) async -> TelephoneNumber? {
-        for side in PortsQuery.Side.allCases {
+        for side in PortSide.allCases {
             let rows = await records.registers.scan(index: RegistryIndex.ports(side, isEnded: true, of: customer.ocn))
                 .first(200)
             for number in rows.compactMap({ RegistryIndex.portNumber(of: $0) })
@@ -71,7 +71,7 @@ struct RevivablePorts {
         let rows = await records.registers.scan(index: prefix).first(200)
         for case let id? in rows.map({ Identifier(base32: String(decoding: $0.dropFirst(prefix.count), as: UTF8.self)) }
         ) {
-            guard let order = records.local(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)?.record,
+            guard let order = records.local(RegisterKeys.key(portOrder: id), as: PortRecord.self)?.record,
                 isRevivable(order)
             else { continue }
             if let number = order.failedNumbers.first(where: { order.routing.routing(of: $0).customer == customer }) {

@@ -12,25 +12,15 @@ struct UnansweredPorts: Sendable {
     /// A request has no second deadline while a node may run 0.6.0. It is then judged so many milliseconds before its first.
     private static let lastMinute: Int64 = 60_000
 
-    private struct Request {
-        let number: TelephoneNumber?
-        let losing: OCN?
-        let details: PortDetails
-        let silence: PortSilence
-        let madeAt: Timestamp
-        let respondBy: Timestamp
-        let verdictBy: Timestamp?
-    }
-
     let records: Records
 
-    /// Any node gives a request its second deadline. An order always gets one, because a later date can let silence approve it.
+    /// Any node gives a request its second deadline. Each gets one, because a later date can let silence approve it.
     var waits: BackgroundTask {
-        task("verdict-deadlines", every: .seconds(60), within: Int64(PortOrderRecord.horizon) * 86_400_000) { request in
+        task("verdict-deadlines", every: .seconds(60), within: Int64(PortRecord.horizon) * 86_400_000) { request in
             guard records.isUpgraded, request.verdictBy != end(of: request) else { return nil }
             return Due(
-                since: request.madeAt.adding(milliseconds: Self.answerTime),
-                by: .inTurn(request.number?.value ?? 0)
+                since: request.placedAt.adding(milliseconds: Self.answerTime),
+                by: .inTurn(request.asked.first?.value ?? 0)
             )
         } step: { _, request in
             try await records.startUsing(Self.feature)
@@ -47,30 +37,30 @@ struct UnansweredPorts: Sendable {
             // Other companies' nodes would never use their turns.
             return Due(
                 since: request.respondBy.adding(milliseconds: request.verdictBy == nil ? -Self.lastMinute : 0),
-                by: records.isShared ? .everyNode : .inTurn(request.number?.value ?? 0)
+                by: records.isShared ? .everyNode : .inTurn(request.asked.first?.value ?? 0)
             )
         } step: { item, request in
             var verdict: PortVerdict?
             if RegisterKeys.number(item.key) != nil {
                 verdict = item.record(as: NumberRecord.self).flatMap(records.verdict(onPortOf:))
-            } else if let order = item.record(as: PortOrderRecord.self) {
+            } else if let order = item.record(as: PortRecord.self) {
                 verdict = await records.verdict(on: order)
             }
             return .decide(rejecting: verdict?.unproven ?? [], request.details)
         }
     }
 
-    private func end(of request: Request) -> Timestamp {
+    private func end(of request: PortRecord) -> Timestamp {
         // A deadline is the midnight that ends a business day, so the day that it begins can be the further one.
-        records.calendar(of: request.number).end(ofBusinessDays: 1, after: request.respondBy)
+        records.calendar(of: request.asked.first).end(ofBusinessDays: 1, after: request.respondBy)
     }
 
     private func task(
         _ name: String,
         every interval: Duration,
         within milliseconds: Int64,
-        due: @escaping @Sendable (Request) -> Due?,
-        step: @escaping @Sendable (WorkItem, Request) async throws -> JudgeSilence.Step
+        due: @escaping @Sendable (PortRecord) -> Due?,
+        step: @escaping @Sendable (WorkItem, PortRecord) async throws -> JudgeSilence.Step
     ) -> BackgroundTask {
         BackgroundTask(
             name,
@@ -89,42 +79,18 @@ struct UnansweredPorts: Sendable {
                         context: records.context(records.ownRequest),
                         step: try await step(item, request)
                     )
-                    if RegisterKeys.number(item.key) == nil {
-                        try await records.run(item.key, judge.decide(order:version:))
-                    } else {
-                        try await records.run(item.key, judge.decide(number:version:))
-                    }
+                    try await records.run(onPortOf: item, judge.decide, judge.decide)
                 }
             }
         )
     }
 
-    private func request(in item: WorkItem) -> Request? {
-        guard RegisterKeys.number(item.key) != nil else {
-            guard let order = item.record(as: PortOrderRecord.self), order.state == .requested,
-                !order.isOvertaken(by: records.now)
-            else { return nil }
-            return Request(
-                number: order.asked.first,
-                losing: order.losing,
-                details: order.details,
-                silence: order.silence,
-                madeAt: order.placedAt,
-                respondBy: order.respondBy,
-                verdictBy: order.verdictBy
-            )
-        }
-        guard let record = item.record(as: NumberRecord.self)?.settled(at: records.now), record.customer != nil,
-            let port = record.port, port.state == .requested, port.silence == .approves, let respondBy = port.deadline
+    /// A number without a customer has no account to compare.
+
+    private func request(in item: WorkItem) -> PortRecord? {
+        guard let (port, number) = item.port(at: records.now), port.state == .requested,
+            number == nil || number?.customer != nil
         else { return nil }
-        return Request(
-            number: record.number,
-            losing: record.ocn,
-            details: port.details,
-            silence: port.silence,
-            madeAt: port.requestedAt,
-            respondBy: respondBy,
-            verdictBy: port.verdictBy
-        )
+        return port
     }
 }

@@ -29,7 +29,7 @@ struct UnroutedPorts: Sendable {
         let options = BackgroundTask.Options(every: .seconds(3_600), concurrency: 4) { [records] in
             records.isUpgraded ? 1 : 0
         }
-        return task("unrouted-marks", options, within: Int64(PortOrderRecord.horizon + 1) * 86_400_000)
+        return task("unrouted-marks", options, within: Int64(PortRecord.horizon + 1) * 86_400_000)
     }
 
     /// Looks at the ports that change by themselves within so many milliseconds.
@@ -50,49 +50,32 @@ struct UnroutedPorts: Sendable {
 
     private func step(for item: WorkItem) -> (step: Step, since: Timestamp)? {
         let now: Timestamp = records.now
-        let (isUnrouted, dueAt, mark, changedAt): (Bool, Timestamp, Timestamp?, Timestamp)
-        var isDisputed: Bool = false
-        if RegisterKeys.number(item.key) == nil {
-            guard let order = item.record(as: PortOrderRecord.self)?.settled(at: now),
-                [.requested, .approved].contains(order.state)
-            else { return nil }
-            isUnrouted = !ports.routes.unrouted(in: order).isEmpty
-            (dueAt, mark, changedAt) = (order.dueAt, order.unroutedFrom, order.updatedAt)
-        } else {
-            guard let record = item.record(as: NumberRecord.self)?.settled(at: now), let port = record.port,
-                port.order == nil, port.isOpen
-            else { return nil }
-            isDisputed = port.state == .conflict
-            isUnrouted = ports.routes.lacksRoute(afterPortOf: record)
-            (dueAt, mark, changedAt) = (port.dueAt, port.unroutedFrom, record.updatedAt)
+        guard let (port, number) = item.port(at: now), [.requested, .approved, .conflict].contains(port.state) else {
+            return nil
         }
-        let late: Timestamp = dueAt.adding(milliseconds: -Self.notice)
-        if isUnrouted, !isDisputed, late <= now { return (.postpone(from: dueAt), late) }
-        guard (mark != nil) != isUnrouted, records.isUpgraded else { return nil }
-        return (.mark(isUnrouted: isUnrouted), changedAt)
+        let isUnrouted: Bool =
+            number.map(ports.routes.lacksRoute(afterPortOf:)) ?? !ports.routes.unrouted(in: port).isEmpty
+        let late: Timestamp = port.dueAt.adding(milliseconds: -Self.notice)
+        if isUnrouted, port.state != .conflict, late <= now { return (.postpone(from: port.dueAt), late) }
+        guard (port.unroutedFrom != nil) != isUnrouted, records.isUpgraded else { return nil }
+        return (.mark(isUnrouted: isUnrouted), port.updatedAt)
     }
 
     private func takeStep(for item: WorkItem) async throws {
         var request: RegistryRequest = records.ownRequest
         request.expectedVersion = item.version?.number
-        let number: TelephoneNumber? = RegisterKeys.number(item.key)
+        let address: PortAddress? =
+            RegisterKeys.number(item.key).map { .number($0) } ?? RegisterKeys.portOrder(item.key).map { .order($0) }
         do throws(RequestFailure) {
             switch step(for: item)?.step {
             case .postpone(let dueAt):
-                let move: AmendPort.Step = .move(to: dueAt.adding(days: 1))
-                if let number {
-                    _ = try await ports.amend(portOf: number, move, request)
-                } else if let id = RegisterKeys.portOrder(item.key) {
-                    _ = try await ports.amend(order: id, move, request)
+                if let address {
+                    _ = try await orders.steps.take(.move(to: dueAt.adding(days: 1)), at: address, request)
                 }
             case .mark(let isUnrouted):
                 try await records.startUsing(Self.feature)
                 let mark = MarkUnrouted(context: records.context(request), isUnrouted: isUnrouted)
-                if number == nil {
-                    try await records.run(item.key, mark.decide(order:version:))
-                } else {
-                    try await records.run(item.key, mark.decide(number:version:))
-                }
+                try await records.run(onPortOf: item, mark.decide, mark.decide)
             case nil: break
             }
         } catch {

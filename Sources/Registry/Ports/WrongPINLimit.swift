@@ -1,7 +1,7 @@
 import Numbering
 
 /// Stops trying the PINs of one list, so that a column of other codes doesn't use up a carrier's wrong PINs for an hour.
-struct WrongPINLimit: Sendable {
+package struct WrongPINLimit: Sendable {
     private static let limit = 5
 
     /// The list's wrong PINs so far.

@@ -93,7 +93,7 @@ extension NumberRecord: PreviewedRecord {
     }
 }
 
-extension PortOrderRecord: PreviewedRecord {
+extension PortRecord: PreviewedRecord {
     var previewName: String { "port order \(id.uuid)" }
 
     func facts(for caller: Caller, at now: Timestamp) -> [RecordFact] {

@@ -13,7 +13,7 @@ enum RefereedAct: Sendable {
     /// `company` had the number or block when the act was proposed. The vote doesn't hold against another.
     case number(TelephoneNumber, NumberStep, company: String?)
     case block(BlockPrefix, BlockChange, company: String?)
-    case reverse(ReversalSubject, PortReversalRecord.Cause, portedAt: Timestamp)
+    case reverse(PortAddress, PortReversalRecord.Cause, portedAt: Timestamp)
     case carrier(OCN, isActive: Bool)
     case areaCode(AreaCode, AreaCodeDraft)
     case plan(CountryRecord)
@@ -131,7 +131,7 @@ enum RefereedAct: Sendable {
         case "takeBlock":
             self = .block(try given.required("block") { BlockPrefix($0) }, try given.blockChange(), company: company)
         case "reverse":
-            let subject: ReversalSubject = try given.required("subject") { text in
+            let subject: PortAddress = try given.required("subject") { text in
                 Identifier(uuid: text).map { .order($0) } ?? TelephoneNumber(e164: text).map { .number($0) }
             }
             self = .reverse(

@@ -35,7 +35,7 @@ extension RegisterKind {
         case .membershipAuthor: RecordKind(type: MembershipAuthor.self, isBackedUp: false)
         case .customer: RecordKind(type: CustomerRecord.self)
         case .blockRequest: RecordKind(type: BlockRequestRecord.self)
-        case .portOrder: RecordKind(type: PortOrderRecord.self)
+        case .portOrder: RecordKind(type: PortRecord.self)
         case .merger: RecordKind(type: MergerRecord.self)
         case .portReversal: RecordKind(type: PortReversalRecord.self)
         }
@@ -119,6 +119,6 @@ extension Proposal: StoredRecord {
 extension MembershipAuthor: StoredRecord {}
 extension CustomerRecord: StoredRecord {}
 extension BlockRequestRecord: StoredRecord {}
-extension PortOrderRecord: StoredRecord {}
+extension PortRecord: StoredRecord {}
 extension MergerRecord: StoredRecord {}
 extension PortReversalRecord: StoredRecord {}

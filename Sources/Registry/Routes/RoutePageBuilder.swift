@@ -13,7 +13,7 @@ struct RoutePageBuilder {
     private var profileIndexes: [RouteProfile: Int] = [:]
     /// The orders that were read for this page. They are never cached for longer: a number that is delivered without
     /// its order's latest state must be followed by that order in the feed.
-    private var orders: [Identifier: PortOrderRecord?] = [:]
+    private var orders: [Identifier: PortRecord?] = [:]
 
     init(_ view: any LocalView, _ newerData: NewerData, reader: Caller) {
         self.view = view
@@ -32,7 +32,7 @@ struct RoutePageBuilder {
     mutating func add(_ register: ScannedRegister) {
         let version = register.accepted.version
         guard RegisterKeys.portOrder(register.key) == nil else {
-            if let order = newerData.read(version, as: PortOrderRecord.self) { add(order) }
+            if let order = newerData.read(version, as: PortRecord.self) { add(order) }
             return
         }
         version.content.withUnsafeBytes { add(RegisterKeys.kind(of: register.key), version: version.number, $0) }
@@ -71,7 +71,7 @@ struct RoutePageBuilder {
 
     /// Delivers an order's numbers again once they are certain to be ported, because their own records don't change
     /// until after the due time.
-    private mutating func add(_ order: PortOrderRecord) {
+    private mutating func add(_ order: PortRecord) {
         let numbers = order.numbers
         guard let first = numbers.first, case .moves = order.fate(of: first) else { return }
         orders[order.id] = order
@@ -111,10 +111,10 @@ struct RoutePageBuilder {
         newerData.noting(Record(content: Array(content)))
     }
 
-    private mutating func order(_ id: Identifier) -> PortOrderRecord? {
+    private mutating func order(_ id: Identifier) -> PortRecord? {
         if let known = orders[id] { return known }
         let version = view.registers([RegisterKeys.key(portOrder: id)])[0]?.version
-        let order = newerData.read(version, as: PortOrderRecord.self)
+        let order = newerData.read(version, as: PortRecord.self)
         orders[id] = .some(order)
         return order
     }

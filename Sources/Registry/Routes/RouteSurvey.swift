@@ -164,7 +164,7 @@ struct RouteSurvey: Sendable {
         note(effect, on: new.number)
     }
 
-    private mutating func compare(_ old: PortOrderRecord, with new: PortOrderRecord, _ cause: Int) {
+    private mutating func compare(_ old: PortRecord, with new: PortRecord, _ cause: Int) {
         let isRerouted = new.routing != old.routing
         for number in isRerouted ? Set(new.numbers) : Set(new.agreed).subtracting(old.agreed) {
             if case .left = new.fate(of: number) { continue }

@@ -3,7 +3,7 @@ import Numbering
 /// A decided write that can change where calls go. Making one reads no other record, so the replica's thread can do it.
 indirect enum RouteWrite: Equatable, Sendable {
     case number(old: NumberRecord?, new: NumberRecord)
-    case order(old: PortOrderRecord, new: PortOrderRecord)
+    case order(old: PortRecord, new: PortRecord)
     case block(BlockRecord)
     case carrier(OCN, old: CarrierRouting, new: CarrierRouting)
     case plan(CountryRecord)
@@ -96,7 +96,7 @@ extension NumberRecord {
     }
 }
 
-extension PortOrderRecord {
+extension PortRecord {
     static var affectsRoutes: Bool { true }
 
     func routeWrite(replacing old: Self?) -> RouteWrite? {

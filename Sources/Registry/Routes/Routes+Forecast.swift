@@ -64,7 +64,7 @@ extension Routes {
     }
 
     /// Returns the numbers that an open order will leave without a route.
-    package func unrouted(in shown: PortOrderRecord) -> [TelephoneNumber] {
+    package func unrouted(in shown: PortRecord) -> [TelephoneNumber] {
         guard shown.state.isOpen else { return [] }
         // The losing carrier is shown no SIP addresses.
         let stored = order(shown.id).flatMap {
@@ -78,7 +78,7 @@ extension Routes {
     }
 
     /// Returns an open order's released and unregistered numbers.
-    package func idle(in order: PortOrderRecord) -> [TelephoneNumber] {
+    package func idle(in order: PortRecord) -> [TelephoneNumber] {
         order.hasIdleNumbers && order.state.isOpen ? order.numbers.filter { route(of: $0).ocn == nil } : []
     }
 
@@ -106,13 +106,13 @@ extension Routes {
     }
 
     /// The order book's copy can be older than a routing that the caller has just set.
-    private func order(_ id: Identifier) -> PortOrderRecord? { records.local(RegisterKeys.key(portOrder: id))?.record }
+    private func order(_ id: Identifier) -> PortRecord? { records.local(RegisterKeys.key(portOrder: id))?.record }
 
     /// Returns what routing depends on once a pending port has completed, or `nil` if there is none.
     func ported(_ record: NumberRecord) -> NumberRecord? { ported(record, in: record.boundOrder.flatMap(order)) }
 
     /// For a survey of many numbers, which must not decode their order once for each.
-    func ported(_ record: NumberRecord, in order: PortOrderRecord?) -> NumberRecord? {
+    func ported(_ record: NumberRecord, in order: PortRecord?) -> NumberRecord? {
         (order.map(record.showing) ?? record).afterPort
     }
 }

@@ -16,7 +16,7 @@ extension NumberRecord {
     var parties: Parties? { Parties(carrier: ocn, gaining: port?.gaining, losing: port?.losing) }
 }
 
-extension PortOrderRecord {
+extension PortRecord {
     var parties: Parties? { Parties(gaining: gaining, losing: losing) }
 }
 

@@ -30,7 +30,7 @@ extension Secrets {
     /// All multi-number PINs in a cluster use the same secret salt, because a carrier can submit a PIN without listing
     /// the numbers that the PIN covers, and trying a separate salt for each PIN would be too slow. The salt never
     /// changes, so one guess tests all present and future PINs of this kind. They therefore keep the cost of a chosen PIN:
-    /// see rule K1 of `docs/concepts/PORTING.md`.
+    /// see rule K1 of `docs/reference/PORT-RULES.md`.
     func lookUpHash(of pin: PINText) async throws(RequestFailure) -> [UInt8] {
         let bytes = try await SecretSeal(records: records).bytes(for: "PINs for many numbers")
         let salt: [UInt8] = PasswordHash.pinMark + bytes.prefix(PasswordHash.saltLength)

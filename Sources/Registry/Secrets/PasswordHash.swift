@@ -26,7 +26,7 @@ public struct ScryptCost: Hashable, Sendable {
     var forPIN: ScryptCost { ScryptCost(logRounds: logRounds, blockSize: blockSize, parallelism: 1) }
 
     /// The cost for a generated PIN with a salt of its own, if this is the cost for a password. It is 32 times lower
-    /// than `forPIN`: see rule K1 of `docs/concepts/PORTING.md`.
+    /// than `forPIN`: see rule K1 of `docs/reference/PORT-RULES.md`.
     var forGeneratedPIN: ScryptCost {
         ScryptCost(logRounds: max(1, logRounds - 5), blockSize: blockSize, parallelism: 1)
     }

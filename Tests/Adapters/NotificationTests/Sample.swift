@@ -44,7 +44,7 @@ enum Sample {
             .portRequested(number: number, gaining: text, deadline: noon),
             .portPending(number: number, gaining: text, completes: noon),
             .portCompleted(number: number, gaining: text, losing: text),
-            .portDisputed(number: number, gaining: text, reason: text),
+            .portDisputed(numbers, gaining: text, reason: text),
             .portRejected(number: number, gaining: text, reason: text), .portStopped(number: number, gaining: text),
             .portOrderRequested(numbers, gaining: text, due: text),
             .portOrderApproved(numbers, gaining: text, due: text),

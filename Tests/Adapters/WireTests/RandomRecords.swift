@@ -241,13 +241,13 @@ extension Maker {
         return details ?? .none
     }
 
-    mutating func portOrderRecord() -> PortOrderRecord {
+    mutating func portOrderRecord() -> PortRecord {
         let requests = requests()
-        var record = PortOrderRecord(
+        var record = PortRecord(
             id: identifier(),
             gaining: ocn(),
             losing: ocn(),
-            state: element(PortOrderState.allCases),
+            state: element(PortStage.allCases),
             numbers: numbers(),
             details: portDetails(),
             placedAt: time(),
@@ -260,7 +260,7 @@ extension Maker {
         record.agreed = numbers()
         for _ in 0..<Int.random(in: 0...2, using: &random) {
             record.removals.append(
-                PortOrderRemoval(
+                PortRemoval(
                     numbers: numbers(),
                     state: element([.rejected, .cancelled, .expired]),
                     cause: optional { $0.element(PortCause.allCases) },
@@ -286,7 +286,7 @@ extension Maker {
         record.isDismissed = chance()
         let routings = [.none, portRouting(), portRouting()]
         record.routing = PortOrderRouting(common: portRouting(), numbers: record.asked) { routings[Int($0.value % 3)] }
-        record.pin = optional { PortOrderPIN(hash: $0.chance() ? [7, 7] : nil, coolsUntil: $0.time()) }
+        record.pin = optional { VerifiedPIN(hash: $0.chance() ? [7, 7] : nil, coolsUntil: $0.time()) }
         return record
     }
 

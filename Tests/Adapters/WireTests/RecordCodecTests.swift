@@ -70,11 +70,11 @@ struct RecordCodecTests {
         var maker = Maker(seed: seed)
         let record = maker.portOrderRecord()
         let bytes = RecordCodec.encode(record)
-        #expect(try PortOrderRecord(decoding: bytes) == record)
+        #expect(try PortRecord(decoding: bytes) == record)
         #expect(try rewrittenByTwin(WirePortOrder.self, bytes) == bytes)
         let spoilt = spoil(bytes, using: &maker.random)
-        guard let record = try? PortOrderRecord(decoding: spoilt) else { return }
-        #expect((try? PortOrderRecord(decoding: RecordCodec.encode(record, over: spoilt))) == record)
+        guard let record = try? PortRecord(decoding: spoilt) else { return }
+        #expect((try? PortRecord(decoding: RecordCodec.encode(record, over: spoilt))) == record)
     }
 
     @Test("API keys round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)

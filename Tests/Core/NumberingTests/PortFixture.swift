@@ -81,20 +81,20 @@ enum PortFixture {
     }
 
     static func move(
-        _ step: MovePort.Step,
+        _ step: PortStep,
         _ caller: Caller,
         id: RequestID = "move",
         now: Timestamp = Fixture.noon,
         ifMatch version: UInt64? = nil
-    ) -> MovePort {
-        MovePort(
+    ) -> ChangePort {
+        var change = ChangePort(
             context: Fixture.context(id, caller, now: now, ifMatch: version),
-            number: Fixture.number,
             step: step,
-            gainingRecord: Fixture.ocnRecord(Fixture.telnyx),
             policy: policy,
             calendar: calendar
         )
+        change.gainingRecord = Fixture.ocnRecord(Fixture.telnyx)
+        return change
     }
 
     static func setPIN(_ caller: Caller, now: Timestamp = Fixture.noon, hash: [UInt8] = [7]) -> SetPIN {
@@ -130,8 +130,8 @@ enum PortFixture {
         case .rejectPort: move(.reject(.notAuthorised), caller).decide(current: record, version: 3)
         case .disputePort: move(.dispute(.general), caller).decide(current: record, version: 3)
         case .cancelPort: move(.cancel, caller).decide(current: record, version: 3)
-        case .restorePort: move(.restore, caller).decide(current: record, version: 3)
-        case .resubmitPort: move(.resubmit, caller).decide(current: record, version: 3)
+
+        case .resubmitPort: move(.resubmit(), caller).decide(current: record, version: 3)
         case .setPIN: setPIN(caller).decide(current: record, version: 3)
         case .clearPIN: ClearPIN(context: context, number: Fixture.number).decide(current: record, version: 3)
         case .releaseNumber:

@@ -11,7 +11,7 @@ extension PortOrderTests {
         return record
     }
 
-    private func bind(_ record: NumberRecord, _ order: PortOrderRecord) -> Decision<NumberRecord> {
+    private func bind(_ record: NumberRecord, _ order: PortRecord) -> Decision<NumberRecord> {
         BindNumber(
             context: Fixture.context("bind", Fixture.administrator),
             order: order,
@@ -20,8 +20,8 @@ extension PortOrderTests {
         ).decide(current: record, version: 1)
     }
 
-    private func placed(dueAt: Timestamp = dueAt) throws -> PortOrderRecord {
-        let pin = PortOrderPIN(hash: Self.hash, coolsUntil: Fixture.noon.adding(days: 1))
+    private func placed(dueAt: Timestamp = dueAt) throws -> PortRecord {
+        let pin = VerifiedPIN(hash: Self.hash, coolsUntil: Fixture.noon.adding(days: 1))
         return try #require(place(dueAt: dueAt, pin: pin).decide(current: nil, version: 0).written)
     }
 
@@ -68,8 +68,8 @@ extension PortOrderTests {
         let order = try requested()
         let customer = CustomerID(ocn: Fixture.verizon, bits: 7)
         let caller = Caller(role: .customer, ocn: Fixture.verizon, actor: "it@firm.example", customer: customer)
-        func stop(_ caller: Caller, _ owner: CustomerID?, _ numbers: [TelephoneNumber]) -> Decision<PortOrderRecord> {
-            var stop = ChangePortOrder(
+        func stop(_ caller: Caller, _ owner: CustomerID?, _ numbers: [TelephoneNumber]) -> Decision<PortRecord> {
+            var stop = ChangePort(
                 context: Fixture.context("stop", caller),
                 step: .cancel,
                 numbers: numbers,
@@ -92,20 +92,13 @@ extension PortOrderTests {
         let order = try requested()
         let rejected = try #require(change(order, .reject(.notAuthorised), PortFixture.losing).written)
         let free = try bound(order).settled(at: Fixture.noon, under: rejected)
-        let again = MovePort(
-            context: Fixture.context("again", PortFixture.gaining),
-            number: free.number,
-            step: .resubmit,
-            gainingRecord: Fixture.ocnRecord(Fixture.telnyx),
-            policy: PortFixture.policy,
-            calendar: PortFixture.calendar
-        )
+        let again = PortFixture.move(.resubmit(), PortFixture.gaining)
         #expect(again.decide(current: free, version: 3).refusal == .portState(.rejected))
     }
 
     // MARK: - Notifications
 
-    private func told(_ order: PortOrderRecord, after former: PortOrderRecord) -> [String] {
+    private func told(_ order: PortRecord, after former: PortRecord) -> [String] {
         order.notices(after: former).map { notice in
             let event = order.event(
                 notice.kind,
@@ -121,11 +114,11 @@ extension PortOrderTests {
         let placed = try #require(place().decide(current: nil, version: 0).written)
         let asked = try #require(advance(placed, .ask(without: ["port-lock": [Self.numbers[2]]])))
         #expect(told(asked, after: placed) == ["port-order-requested 2 9104"])
-        let part = try #require(change(asked, .approve, PortFixture.losing, [Self.numbers[0]]).written)
+        let part = try #require(change(asked, .approve(), PortFixture.losing, [Self.numbers[0]]).written)
         #expect(told(part, after: asked) == ["port-order-approved 1 073H"])
         let rejected = try #require(change(part, .reject(.notAuthorised), PortFixture.losing).written)
         #expect(told(rejected, after: part) == ["port-order-stopped 2 073H"])
-        let agreed = try #require(change(asked, .approve, PortFixture.losing).written)
+        let agreed = try #require(change(asked, .approve(), PortFixture.losing).written)
         #expect(told(agreed, after: asked) == ["port-order-approved 2 073H"])
         let later = try #require(change(agreed, .move(to: Self.dueAt.adding(days: 7)), PortFixture.gaining).written)
         #expect(told(later, after: agreed) == ["port-order-moved 2 9104"])

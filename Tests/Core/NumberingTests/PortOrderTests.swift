@@ -11,7 +11,7 @@ struct PortOrderTests {
     func place(
         _ caller: Caller = PortFixture.gaining,
         dueAt: Timestamp = dueAt,
-        pin: PortOrderPIN? = nil
+        pin: VerifiedPIN? = nil
     ) -> PlacePortOrder {
         var place = PlacePortOrder(
             context: Fixture.context("place", caller),
@@ -30,30 +30,30 @@ struct PortOrderTests {
     }
 
     /// An order that is waiting for the losing carrier's response.
-    func requested(dueAt: Timestamp = dueAt) throws -> PortOrderRecord {
+    func requested(dueAt: Timestamp = dueAt) throws -> PortRecord {
         let placed = try #require(place(dueAt: dueAt).decide(current: nil, version: 0).written)
         return try #require(advance(placed, .ask(without: [:])))
     }
 
     func advance(
-        _ order: PortOrderRecord,
+        _ order: PortRecord,
         _ step: AdvancePortOrder.Step,
         at now: Timestamp = Fixture.noon
-    ) -> PortOrderRecord? {
+    ) -> PortRecord? {
         let context = Fixture.context("node", Fixture.administrator, now: now)
         return AdvancePortOrder(context: context, step: step).decide(current: order, version: 2).written
     }
 
     func change(
-        _ order: PortOrderRecord,
-        _ step: ChangePortOrder.Step,
+        _ order: PortRecord,
+        _ step: PortStep,
         _ caller: Caller,
         _ numbers: [TelephoneNumber]? = nil,
         at now: Timestamp = Fixture.noon
-    ) -> Decision<PortOrderRecord> {
+    ) -> Decision<PortRecord> {
         // These tests approve the order first.
-        ChangePortOrder(
-            context: Fixture.context(step == .approve ? "approve" : "change", caller, now: now),
+        ChangePort(
+            context: Fixture.context(step == .approve() ? "approve" : "change", caller, now: now),
             step: step,
             numbers: numbers,
             policy: PortFixture.policy,
@@ -75,7 +75,7 @@ struct PortOrderTests {
         return record
     }
 
-    func bound(_ order: PortOrderRecord, _ number: TelephoneNumber = numbers[0]) throws -> NumberRecord {
+    func bound(_ order: PortRecord, _ number: TelephoneNumber = numbers[0]) throws -> NumberRecord {
         let bind = BindNumber(
             context: Fixture.context("bind", Fixture.administrator),
             order: order,
@@ -103,9 +103,9 @@ struct PortOrderTests {
     @Test("The losing carrier approves all numbers or some; the others get no response and are dropped")
     func answers() throws {
         let order = try requested(dueAt: Fixture.noon.adding(days: 1))
-        #expect(change(order, .approve, PortFixture.gaining).refusal == .notHolder)
-        #expect(change(order, .approve, PortFixture.losing).written?.state == .approved)
-        let part = try #require(change(order, .approve, PortFixture.losing, [Self.numbers[1]]).written)
+        #expect(change(order, .approve(), PortFixture.gaining).refusal == .notHolder)
+        #expect(change(order, .approve(), PortFixture.losing).written?.state == .approved)
+        let part = try #require(change(order, .approve(), PortFixture.losing, [Self.numbers[1]]).written)
         #expect(part.state == .requested && part.agreed == [Self.numbers[1]])
         let closed = part.settled(at: part.closesAt)
         #expect(closed.state == .moving && closed.numbers == [Self.numbers[1]])
@@ -137,7 +137,7 @@ struct PortOrderTests {
         )
         #expect(part.numbers == Array(Self.numbers[1...]) && part.state == .requested)
         #expect(part.fate(of: Self.numbers[0]) == .left(part.removals[0]))
-        let agreed = try #require(change(order, .approve, PortFixture.losing).written)
+        let agreed = try #require(change(order, .approve(), PortFixture.losing).written)
         #expect(change(agreed, .reject(.general), PortFixture.losing).written?.state == .rejected)
         let friday: Timestamp = "2026-02-06T17:00:00Z"
         #expect(
@@ -149,7 +149,7 @@ struct PortOrderTests {
         "An earlier due date is only proposed and a later one applies; the losing carrier can delay a few days"
     )
     func moves() throws {
-        let agreed = try #require(change(try requested(), .approve, PortFixture.losing).written)
+        let agreed = try #require(change(try requested(), .approve(), PortFixture.losing).written)
         let earlier = Self.dueAt.adding(days: -1)
         let later = Self.dueAt.adding(days: 7)
         #expect(change(agreed, .move(to: later), PortFixture.gaining).written?.state == .approved)
@@ -164,10 +164,10 @@ struct PortOrderTests {
 
     @Test("An order cannot be changed in the last minute before it is due")
     func deactivation() throws {
-        let agreed = try #require(change(try requested(), .approve, PortFixture.losing).written)
+        let agreed = try #require(change(try requested(), .approve(), PortFixture.losing).written)
         let before = agreed.closesAt.adding(milliseconds: -1)
         #expect(change(agreed, .cancel, PortFixture.gaining, at: before).written?.state == .cancelled)
-        for step in [ChangePortOrder.Step.cancel, .move(to: Self.dueAt.adding(days: 7))] {
+        for step in [PortStep.cancel, .move(to: Self.dueAt.adding(days: 7))] {
             let refusal = change(agreed, step, PortFixture.gaining, at: agreed.closesAt).refusal
             #expect(refusal == .portTooLate(since: agreed.closesAt))
         }
@@ -183,7 +183,7 @@ struct PortOrderTests {
         let record = try bound(order)
         #expect(record.boundOrder == order.id && record.settled(at: .latest) == record)
         #expect(record.settled(at: .latest, under: order) == record)
-        let agreed = try #require(change(order, .approve, PortFixture.losing).written)
+        let agreed = try #require(change(order, .approve(), PortFixture.losing).written)
         // Due but not yet recorded, so a change that was in flight can still win.
         #expect(record.settled(at: Self.dueAt, under: agreed) == record)
         let moving = agreed.settled(at: Self.dueAt)
@@ -210,7 +210,7 @@ struct PortOrderTests {
         let record = try bound(order)
         func decide(
             _ command: (NumberRecord?, UInt64) -> Decision<NumberRecord>,
-            under order: PortOrderRecord?
+            under order: PortRecord?
         ) -> Decision<NumberRecord> {
             NumberRecord.decide(record, 2, at: Fixture.noon, under: order, by: command)
         }
@@ -235,7 +235,7 @@ struct PortOrderTests {
 
     @Test("An order finishes when all of its numbers have, and not before its due date")
     func completing() throws {
-        let agreed = try #require(change(try requested(), .approve, PortFixture.losing).written)
+        let agreed = try #require(change(try requested(), .approve(), PortFixture.losing).written)
         let moving = agreed.settled(at: agreed.closesAt)
         #expect(advance(moving, .tidy(version: 2), at: agreed.closesAt) == nil)
         #expect(advance(moving, .tidy(version: 1), at: Self.dueAt) == nil)

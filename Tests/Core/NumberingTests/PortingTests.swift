@@ -159,38 +159,16 @@ struct PortingTests {
         #expect(first?.portProtection.pinChangedAt == nil)
     }
 
-    @Test("The subscriber can stop a port in its hold period, and can undo that, but the gaining carrier cannot")
+    @Test("The subscriber can stop a port in its hold period, and its PIN counts for no resubmission")
     func stopped() throws {
         var cooling = PortFixture.record(.cooling)
         cooling.port?.dueAt = Fixture.noon.adding(milliseconds: 3_600_000)
         let stop = PortFixture.move(.cancel, PortFixture.subscriber).decide(current: cooling, version: 3)
         let stopped = try #require(stop.written)
         #expect(stopped.port?.cancelledIn == .cooling && stopped.settled(at: .latest).ocn == Fixture.verizon)
-        let undo = PortFixture.move(.restore, PortFixture.gaining, id: "undo").decide(current: stopped, version: 4)
-        #expect(undo.refusal == .portState(.cancelled))
-        let restore = PortFixture.move(.restore, PortFixture.subscriber, id: "back").decide(
-            current: stopped,
-            version: 4
-        )
-        let restored = try #require(restore.written)
-        #expect(restored.portState == .cooling && restored.port?.dueAt == Fixture.noon.adding(days: 1))
-        let late = Fixture.noon.adding(days: 1)
-        let tooLate = PortFixture.move(.restore, PortFixture.subscriber, id: "late", now: late)
-            .decide(current: stopped, version: 4)
-        #expect(tooLate.refusal == .portTooLate(since: late))
-    }
-
-    @Test(
-        "Undoing a cancellation restores the port's previous state",
-        arguments: [PortState.requested, .approved, .conflict]
-    )
-    func restored(state: PortState) throws {
-        let cancel = PortFixture.move(.cancel, PortFixture.gaining).decide(
-            current: PortFixture.record(state),
-            version: 3
-        )
-        let restore = PortFixture.move(.restore, PortFixture.gaining, id: "back")
-        #expect(restore.decide(current: cancel.written, version: 4).written?.portState == state)
+        let again = PortFixture.move(.resubmit(), PortFixture.gaining, id: "undo").decide(current: stopped, version: 4)
+        let port = try #require(again.written?.port)
+        #expect(port.state == .requested && !port.hasPIN && port.respondBy == "2026-02-03T05:00:00Z")
     }
 
     @Test(
@@ -264,8 +242,11 @@ struct PortingTests {
         #expect(reject.decide(current: record, version: 3).refusal?.field == "cause")
         record.port?.details = try PortDetails(postalCode: "10026")
         let rejected = try #require(reject.decide(current: record, version: 3).written)
-        var resubmit = PortFixture.move(.resubmit, PortFixture.gaining, id: "again")
-        resubmit.details = try PortDetails(postalCode: "10025")
+        let resubmit = PortFixture.move(
+            .resubmit(try PortDetails(postalCode: "10025")),
+            PortFixture.gaining,
+            id: "again"
+        )
         let again = try #require(resubmit.decide(current: rejected, version: 4).written?.port)
         #expect(again.state == .requested && again.details.postalCode == "10025" && again.cause == nil)
         #expect(again.formerCause == .postalCodeMismatch)
@@ -304,7 +285,7 @@ struct PortingTests {
         #expect(disputed.settled(at: begun.adding(days: 29)).ocn == Fixture.verizon)
         #expect(disputed.settled(at: begun.adding(days: 30)).portState == .expired)
         func resubmit(_ record: NumberRecord, after milliseconds: Int64) -> Decision<NumberRecord> {
-            PortFixture.move(.resubmit, PortFixture.gaining, id: "r", now: begun.adding(milliseconds: milliseconds))
+            PortFixture.move(.resubmit(), PortFixture.gaining, id: "r", now: begun.adding(milliseconds: milliseconds))
                 .decide(current: record, version: 4)
         }
         #expect(
@@ -315,7 +296,7 @@ struct PortingTests {
         #expect(resumed.portState == .approved && resumed.port?.cause == nil)
         let asked = try #require(dispute(PortFixture.record(.requested), .general, now: Fixture.noon).written)
         let later = Fixture.noon.adding(milliseconds: 7 * Self.hour)
-        let resubmission = PortFixture.move(.resubmit, PortFixture.gaining, id: "r", now: later)
+        let resubmission = PortFixture.move(.resubmit(), PortFixture.gaining, id: "r", now: later)
         let again = try #require(resubmission.decide(current: asked, version: 4).written)
         #expect(dispute(again, .general, now: later, id: "d2").refusal == .portState(.requested))
         let notReceived = try #require(dispute(approved, .requestNotReceived, now: begun).written)
@@ -328,10 +309,10 @@ struct PortingTests {
     @Test("A rejected port can be resubmitted within 30 days, with new deadlines")
     func resubmission() throws {
         let rejected = PortFixture.record(.rejected)
-        let again = PortFixture.move(.resubmit, PortFixture.gaining).decide(current: rejected, version: 3)
+        let again = PortFixture.move(.resubmit(), PortFixture.gaining).decide(current: rejected, version: 3)
         #expect(again.written?.port?.respondBy == "2026-02-03T05:00:00Z" && again.written?.port?.cause == nil)
         let end = try #require(rejected.port?.changedAt.adding(days: 30))
-        let late = PortFixture.move(.resubmit, PortFixture.gaining, now: end).decide(current: rejected, version: 3)
+        let late = PortFixture.move(.resubmit(), PortFixture.gaining, now: end).decide(current: rejected, version: 3)
         #expect(late.refusal == .portTooLate(since: end))
     }
 

@@ -20,12 +20,25 @@ extension APIFixture {
         return reply
     }
 
+    /// Ports numbers in that make one order, and returns that as its gaining carrier reads it.
+    @discardableResult
+    func placeOrder(
+        as token: String,
+        _ body: String,
+        key: String? = nil,
+        sourceLocation: SourceLocation = #_sourceLocation
+    ) async throws -> Reply {
+        let placed = try await ask(.post, "/v1/port-ins", as: token, body, key: key)
+        let id = try #require(placed.order, "\(placed.text)", sourceLocation: sourceLocation)
+        return try await must(.get, "/v1/port-orders/" + id, as: token, sourceLocation: sourceLocation)
+    }
+
     /// Places a port order that is due in two weeks, and returns its path.
     func orderPort(of numbers: [String], as gaining: String) async throws -> String {
         let list = numbers.map { #""\#($0)""# }.joined(separator: ",")
         let body = #"{"numbers": [\#(list)], "dueAt": "\#(core.clock.now.adding(days: 14))"}"#
         return "/v1/port-orders/"
-            + (try #require(try await must(.post, "/v1/port-orders", as: gaining, body)["id"]?.string))
+            + (try #require(try await placeOrder(as: gaining, body)["id"]?.string))
     }
 
     /// Moves the clock to the due date of `orderPort`, and does the work that is due.
@@ -39,4 +52,10 @@ extension APIFixture {
     func noticeNames(since time: Timestamp = .epoch) async -> [String] {
         await core.registry.messages.notices(since: time, seen: []).flatMap(\.notices).map(\.event.name)
     }
+}
+
+extension Reply {
+    /// The only group of a port-in.
+    var group: JSONValue? { self["groups"]?.elements?.first }
+    var order: String? { group?["order"]?.string }
 }

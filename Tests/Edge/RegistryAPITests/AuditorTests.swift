@@ -24,7 +24,9 @@ struct AuditorTests {
         #expect(made["ocn"] == .null)
         let number = "/v1/numbers/+12122200123"
         _ = try await api.ask(.post, number + "/allocate", as: api.core.verizonToken, #"{"notes": "seen"}"#)
-        for path in [number + "/history", "/v1/numbers?ocn=9104", "/v1/ports?ocn=9104", "/v1/changes", "/v1/cluster"] {
+        for path in [
+            number + "/history", "/v1/numbers?ocn=9104", "/v1/port-queue?ocn=9104", "/v1/changes", "/v1/cluster",
+        ] {
             #expect(try await api.ask(.get, path, as: token).status == 200, "\(path)")
         }
         #expect(try await api.ask(.get, number, as: token)["notes"] == "seen")

@@ -17,14 +17,14 @@ extension ClassificationTests {
         "NumberPort": """
         state gaining losing hasPIN requestedAt respondBy dueAt conflictUntil silence approvedAt cause wasDisputed
         changedAt changedBy cancelledIn order orderReschedulings formerCause isDismissed isSimple routing
-        didSetCallerName proposedDueAt stoppableUntil unroutedFrom verdictBy
+        didSetCallerName proposedDueAt stoppableUntil unroutedFrom verdictBy hasChosenDate list coolsUntil resubmittedAt
         """,
         "PortDetails": "corrections",
         "PortRemark": "party time",
-        "PortOrderRecord": """
+        "PortRecord": """
         id gaining losing state asked agreed removals placedAt respondBy dueAt silence hasIdleNumbers changedAt
         changedBy corrects isDismissed routing pin reschedulings hasLooseEnds proposedDueAt verdictBy stoppableUntil
-        unroutedFrom
+        unroutedFrom hasChosenDate isSimple isInNumber conflictCause conflictUntil wasDisputed list
         """,
         "PortRouting": "routingNumber reachability cnam customer",
         "PortReversalRecord":
@@ -102,7 +102,7 @@ extension ClassificationTests {
         try compare(records.number) { try NumberRecord(decoding: $0).port }
         try compare(records.number) { try NumberRecord(decoding: $0).port?.details }
         try compare(records.number) { try NumberRecord(decoding: $0).port?.details.conversation.first }
-        try compare(records.portOrder) { try PortOrderRecord(decoding: $0) }
+        try compare(records.portOrder) { try PortRecord(decoding: $0) }
         try compare(records.customer) { try CustomerRecord(decoding: $0) }
         try compare(records.hook) { try HookRecord(decoding: $0) }
         try compare(records.identityProvider) { try IdentityProviderRecord(decoding: $0) }

@@ -55,7 +55,7 @@ struct ClassificationTests {
             (.manageAPIKeys, APIKeyRecord.open.access), (.manageHooks, HookRecord.open.access),
             (.manageCustomers, CustomerRecord.open.access), (.manageAccounts, AccountRecord.open.access),
             (.inviteCustomer, AccountRecord.open.access), (.requestBlock, BlockRequestRecord.open.access),
-            (.manageIdentityProvider, IdentityProviderRecord.open.access), (.listPorts, PortOrderRecord.open.access),
+            (.manageIdentityProvider, IdentityProviderRecord.open.access), (.listPorts, PortRecord.open.access),
             (.setContact, NumberProperty.contacts.access), (.setPIN, NumberProperty.portProtection.access),
         ]
         for (operation, access) in gates {

@@ -112,9 +112,9 @@ struct CountryPortingTests: CountryFixture {
         try #require(try await allocate(numbers[1]).verdict == "ok")
         let body =
             #"{"numbers": \#(numbers), "dueAt": "\#(api.core.clock.now.adding(days: 39))", "routing": {"routingNumber": "7612"}}"#
-        let placed = try await api.must(.post, "/v1/port-orders", as: telnyx, body)
+        let placed = try await api.must(.post, "/v1/port-ins", as: telnyx, body)
         #expect(placed.column("code", of: "warnings") == ["not-in-service"])
-        let order = "/v1/port-orders/" + (try #require(placed["id"]?.string))
+        let order = "/v1/port-orders/" + (try #require(placed.order))
         try await api.must(.post, order + "/move", as: telnyx, #"{"dueAt": "\#(api.core.clock.now.adding(days: 49))"}"#)
         #expect(try await api.must(.get, order, as: verizon)["warnings"] == placed["warnings"])
         #expect(try await allocate(numbers[2]).verdict == "port-pending")
@@ -140,18 +140,22 @@ struct CountryPortingTests: CountryFixture {
         let keys = numbers.map { RegisterKey("n" + $0.dropFirst()) }
         // The check reads both numbers, and then the write to the first one waits.
         registers.pause(keys[1])
-        async let placed = api.orderPort(of: numbers, as: telnyx)
+        let draft = PortOrderDraft(numbers: numbers.map { RegistryFixture.number($0) }, dueAt: nil)
+        async let placed = api.core.registry.portOrders.place(
+            draft,
+            RegistryFixture.request("o", api.core.telnyxCaller)
+        )
         await registers.arrival(keys[1])
         registers.pause(keys[0])
         registers.resume(keys[1])
         await registers.arrival(keys[0])
         registers.admitNewChanges(of: keys[0])
-        for id in try await list("id", "/v1/port-orders?side=gaining", as: telnyx) {
+        for id in try await list("id", "/v1/port-queue?side=gaining", as: telnyx) {
             try await api.must(.post, "/v1/port-orders/\(id)/cancel", as: telnyx, "{}")
         }
         await api.core.registry.portOrders.workOnce()
         registers.resume(keys[0])
-        #expect(try await show(placed, "state") == "cancelled")
+        #expect(try await show("/v1/port-orders/" + (placed.order?.record.id.uuid ?? ""), "state") == "cancelled")
     }
 
     @Test("A released number's port outlasts an erasure, and its reversal leaves the number in service")

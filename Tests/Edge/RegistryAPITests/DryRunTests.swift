@@ -104,7 +104,7 @@ struct DryRunTests {
         let root = api.core.administratorToken
         let proposals = api.core.registers.proposalCount
         let asks = [
-            ("/v1/api-keys", #"{"name": "x"}"#), ("/v1/ports", #"{"ports": [{"number": "+12122200123"}]}"#),
+            ("/v1/api-keys", #"{"name": "x"}"#),
             ("/v1/numbers/+12122200123/invite", "{}"),
             // Guesses in a dry run would not be counted.
             ("/v1/numbers/+12122200123/port", #"{"pin": "480215"}"#),

@@ -242,7 +242,7 @@ struct ErasureTests {
             "reference": "zebulon", "remarks": "ask for Zebulon"}
             """
         return "/v1/port-orders/"
-            + (try #require(try await send(.post, "/v1/port-orders", as: telnyx, body)["id"]?.string))
+            + (try #require(try await api.placeOrder(as: telnyx, body)["id"]?.string))
     }
 
     @Test("A port order can be erased by its carriers once it is finished")

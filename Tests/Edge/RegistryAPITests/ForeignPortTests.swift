@@ -126,8 +126,13 @@ struct ForeignPortTests: CountryFixture {
         api.core.clock.advance(days: 61)
         let body =
             #"{"numbers": ["+12127360001", "\#(london(109))"], "dueAt": "\#(api.core.clock.now.adding(days: 14))"}"#
-        let mixed = try await api.ask(.post, "/v1/port-orders", as: telnyx, body)
-        #expect(mixed.code == "field" && mixed.text.contains("one country"), "\(mixed.text)")
+        let mixed = try await api.must(
+            .post,
+            "/v1/port-ins",
+            as: telnyx,
+            body.replacing("{", with: #"{"dryRun": true, "#)
+        )
+        #expect(mixed["groups"]?.elements?.map { $0["numbers"] } == [["+12127360001"], [.string(london(109))]])
         let order = try await api.orderPort(of: [london(109), london(110)], as: telnyx)
         #expect(try await show(order, "respondBy") == "2026-04-07T23:00:00.000Z")
         try await api.must(.post, order + "/approve", as: verizon, "{}")

@@ -22,7 +22,7 @@ struct IdempotencyTests {
 
     private func placeOrder() async throws -> String {
         let body = #"{"numbers": ["+12127360001"], "dueAt": "2026-02-07T22:00-05:00"}"#
-        let order = try await api.ask(.post, "/v1/port-orders", as: telnyx, body, key: "1")
+        let order = try await api.placeOrder(as: telnyx, body, key: "1")
         return "/v1/port-orders/" + (try #require(order["id"]?.string, "\(order.text)"))
     }
 

@@ -18,11 +18,11 @@ extension LastRouteTests {
         let order = #"{"numbers": ["+12127360002"], "dueAt": "\#(clock.now.adding(days: 3))"}"#
         let placed = try await api.must(
             .post,
-            isOrder ? "/v1/port-orders" : number + "/port",
+            isOrder ? "/v1/port-ins" : number + "/port",
             as: telnyx,
             isOrder ? order : "{}"
         )
-        let port = isOrder ? "/v1/port-orders/" + (placed["id"]?.string ?? "") : number + "/port"
+        let port = isOrder ? "/v1/port-orders/" + (placed.order ?? "") : number + "/port"
         try await api.must(.patch, "/v1/ocns/073H", as: telnyx, noLRN)
         try api.core.dropRoute(ofPort: RegistryFixture.number("+12127360002"))
         let soon = #"{"dueAt": "\#(clock.now.adding(milliseconds: 300_000))"}"#

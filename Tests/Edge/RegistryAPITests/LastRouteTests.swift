@@ -136,7 +136,7 @@ struct LastRouteTests {
         try await api.must(.post, "/v1/numbers/+12127360002/allocate", as: verizon)
         try await api.must(.patch, "/v1/ocns/073H", as: telnyx, lrn)
         let order = #"{"numbers": ["+12127360002"], "dueAt": "\#(api.core.clock.now.adding(days: 14))"}"#
-        let id = try await api.must(.post, "/v1/port-orders", as: telnyx, order)["id"]?.string ?? ""
+        let id = try await api.placeOrder(as: telnyx, order)["id"]?.string ?? ""
         try await api.must(.patch, "/v1/ocns/073H", as: telnyx, noLRN)
         #expect(warnings(try await api.must(.get, "/v1/port-orders/" + id, as: telnyx)).isEmpty)
         await api.passDueDate()
@@ -290,7 +290,7 @@ struct LastRouteTests {
     func returningNumber(isPartial: Bool, isOrder: Bool) async throws {
         try await api.must(.post, "/v1/ocns", as: root, #"{"ocn": "6529", "company": "Buyer"}"#)
         let order = #"{"numbers": ["+12127360001"], "dueAt": "\#(api.core.clock.now.adding(days: 14))"}"#
-        try await api.must(.post, isOrder ? "/v1/port-orders" : path + "/port", as: verizon, isOrder ? order : "{}")
+        try await api.must(.post, isOrder ? "/v1/port-ins" : path + "/port", as: verizon, isOrder ? order : "{}")
         if isPartial {
             try await api.must(.post, "/v1/blocks", as: root, #"{"block": "1212736", "ocn": "9104"}"#)
             return try await expectGuarded(
@@ -389,7 +389,7 @@ struct LastRouteTests {
         try await api.must(.post, "/v1/numbers/+12127360002/allocate", as: verizon)
         let order = #"{"numbers": ["+12127360002"], "dueAt": "\#(api.core.clock.now.adding(days: 14))"}"#
         api.core.registers.beforeNextWrite(prefix: "n12127360002") { api.core.registers.prepare(.refused(.noQuorum)) }
-        let id = try await api.must(.post, "/v1/port-orders", as: telnyx, order)["id"]?.string ?? ""
+        let id = try await api.placeOrder(as: telnyx, order)["id"]?.string ?? ""
         try await api.must(.patch, "/v1/ocns/073H", as: telnyx, noLRN)
         api.core.clock.advance(milliseconds: 121_000)
         await api.core.registry.portOrders.workOnce()
@@ -410,7 +410,7 @@ struct LastRouteTests {
             transfer.withLock { $0 = status }
         }
         let order = #"{"numbers": ["+12127360001"], "dueAt": "\#(api.core.clock.now.adding(days: 14))"}"#
-        try await api.must(.post, "/v1/port-orders", as: verizon, order)
+        try await api.placeOrder(as: verizon, order)
         #expect(transfer.withLock { $0 } == 503)
         #expect(try await move() == 422)
     }

@@ -115,9 +115,7 @@ struct LastingNeedsTests {
         }
         let rows =
             #""numberRouting": [{"numbers": ["+12127360001"], "reachability": "sip:old.example.net|sip:new.example.net"}]"#
-        let order = try await api.must(
-            .post,
-            "/v1/port-orders",
+        let order = try await api.placeOrder(
             as: telnyx,
             #"{"numbers": ["+12127360001"], \#(due), \#(rows)}"#
         )
@@ -168,9 +166,7 @@ struct LastingNeedsTests {
         let (routing, cause) = (#""routing": {"reachability": "sip:sbc.example.net"}"#, #"{"cause": "not-authorised"}"#)
         try await api.must(.post, path + "/port", as: telnyx, "{\(routing)}")
         let id =
-            try await api.must(
-                .post,
-                "/v1/port-orders",
+            try await api.placeOrder(
                 as: telnyx,
                 #"{"numbers": ["+12127370001"], \#(due), \#(routing)}"#
             )["id"]?.string ?? ""
@@ -183,7 +179,7 @@ struct LastingNeedsTests {
         await api.core.registry.erasures.applyRetention(days: 1)
         #expect(try await api.must(.post, path + "/port/resubmit", as: telnyx).text.contains("sbc.example.net"))
         #expect(
-            try await api.must(.post, "/v1/port-orders", as: telnyx, #"{"corrects": "\#(id)", \#(due)}"#).text.contains(
+            try await api.must(.post, "/v1/port-orders/\(id)/resubmit", as: telnyx, "{\(due)}").text.contains(
                 "sbc.example.net"
             )
         )
@@ -196,15 +192,13 @@ struct LastingNeedsTests {
         let routing =
             #""routing": {"customer": "\#(common)"}, "numberRouting": [{"numbers": ["+12127360001"], "customer": "\#(own)"}]"#
         let id =
-            try await api.must(
-                .post,
-                "/v1/port-orders",
+            try await api.placeOrder(
                 as: telnyx,
                 #"{"numbers": ["+12127360001", "+12127370001"], \#(due), \#(routing)}"#
             )["id"]?.string ?? ""
         try await api.must(.post, "/v1/port-orders/\(id)/reject", as: verizon, #"{"cause": "not-authorised"}"#)
         #expect(try await api.must(.delete, "/v1/customers/" + own, as: telnyx).text.contains("port-needs-customer"))
-        try await api.must(.post, "/v1/port-orders", as: telnyx, #"{"corrects": "\#(id)", \#(due)}"#)
+        try await api.must(.post, "/v1/port-orders/\(id)/resubmit", as: telnyx, "{\(due)}")
         await api.passDueDate()
         #expect(try await api.must(.get, path, as: telnyx)["customer"] == .null)
         #expect(try await api.must(.get, other, as: telnyx)["customer"]?.string == common)
@@ -248,8 +242,8 @@ struct LastingNeedsTests {
         if isAskedBefore { try await merge("073H") }
         try await api.must(.post, "/v1/port-reversals/\(id)/approve", as: third)
         #expect(try await api.must(.get, path, as: verizon)["customer"]?.string == customer)
-        #expect(try await api.ask(.post, other + "/port/restore", as: telnyx).status == 403)
-        try await api.must(.post, other + "/port/restore", as: third)
+        #expect(try await api.ask(.post, other + "/port/resubmit", as: telnyx).status == 403)
+        try await api.must(.post, other + "/port/resubmit", as: third)
     }
 
     @Test("A reversal brings back a customer that a merger has moved")
@@ -284,7 +278,7 @@ struct LastingNeedsTests {
         for (inOrder, rival) in [(wasOrder, telnyx), (isOrder, third)] {
             try await api.must(
                 .post,
-                inOrder ? "/v1/port-orders" : path + "/port",
+                inOrder ? "/v1/port-ins" : path + "/port",
                 as: rival,
                 inOrder ? #"{"numbers": ["+12127360001"], \#(due)}"# : "{}"
             )

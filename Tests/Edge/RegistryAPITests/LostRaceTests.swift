@@ -60,7 +60,7 @@ struct LostRaceTests {
         let registry = api.core.registry
         try await api.must(.post, "/v1/numbers/\(number)/allocate", as: verizon)
         let body = #"{"numbers": ["\#(number)"], "dueAt": "2026-02-07T22:00-05:00", "postalCode": "10025"}"#
-        let placed = try await api.must(.post, "/v1/port-orders", as: api.core.telnyxToken, body)
+        let placed = try await api.placeOrder(as: api.core.telnyxToken, body)
         let text = try #require(placed["id"]?.string)
         let id = try #require(Identifier(uuid: text))
         try await overrule(RegisterKeys.key(portOrder: id)) {

@@ -118,9 +118,7 @@ struct MergerSuccessorTests: MergerFixture {
         #expect(merger["moved"] == merger["planned"] && merger["moved"]?["portOrders"] == 1, "\(merger.text)")
         #expect(await api.noticeNames() == notices)
         try await api.must(.post, single + "/resubmit", as: owned.telnyx, "{}")
-        let id = order.split(separator: "/")[2]
-        let correction = #"{"corrects": "\#(id)", "dueAt": "\#(api.core.clock.now.adding(days: 14))"}"#
-        #expect(try await api.must(.post, "/v1/port-orders", as: owned.telnyx, correction)["gaining"]?.string == "073H")
+        #expect(try await api.must(.post, order + "/resubmit", as: owned.telnyx, "{}")["gaining"]?.string == "073H")
     }
 
     @Test("The old carrier's retry shows a moved order as it was, not what the receiving carrier did with it")
@@ -130,11 +128,11 @@ struct MergerSuccessorTests: MergerFixture {
         let body =
             #"{"numbers": ["\#(numbers[0])", "\#(numbers[1])"], "dueAt": "\#(api.core.clock.now.adding(days: 14))"}"#
         let id = try #require(
-            try await api.ask(.post, "/v1/port-orders", as: owned.verizon, body, key: "0")["id"]?.string
+            try await api.placeOrder(as: owned.verizon, body, key: "0")["id"]?.string
         )
         let order = "/v1/port-orders/" + id
         let requests = [
-            ("/v1/port-orders", body), (order + "/routing", #"{"routing": {"cnam": "ACME"}}"#),
+            ("/v1/port-ins", body), (order + "/routing", #"{"routing": {"cnam": "ACME"}}"#),
             (order + "/cancel", #"{"numbers": ["\#(numbers[1])"]}"#),
             ("/v1/port-ins", #"{"numbers": ["\#(numbers[2])"], "reference": "list"}"#),
             ("/v1/numbers/\(numbers[0])/port/routing", #"{"cnam": "ACME SALES"}"#),

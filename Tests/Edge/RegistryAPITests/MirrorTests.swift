@@ -25,7 +25,7 @@ struct MirrorTests {
     private func place() async throws -> String {
         let list = numbers.map { "\"\($0)\"" }.joined(separator: ", ")
         let body = #"{"numbers": [\#(list)], "dueAt": "2026-02-14T22:00-05:00", "reference": "PO-77"}"#
-        return try #require(try await api.ask(.post, "/v1/port-orders", as: telnyx, body)["id"]?.string)
+        return try #require(try await api.placeOrder(as: telnyx, body)["id"]?.string)
     }
 
     private func step(_ id: String, _ step: String, as token: String, _ body: String = "{}") async throws {
@@ -153,7 +153,7 @@ struct MirrorTests {
             try #require(await registry.hooks.versions(after: 0, since: .epoch, limit: 99).versions.last).record
         }
         let order = try #require(try await latest().port?.order)
-        var earlier: [PortOrderRecord] = []
+        var earlier: [PortRecord] = []
         let sooner = #"{"dueAt": "2026-02-12T22:00-05:00"}"#
         for (name, token, body) in [("approve", verizon, "{}"), ("move", telnyx, sooner), ("approve", verizon, "{}")] {
             if let entry = try? await registry.portOrders.show(order, caller: api.core.administrator) {

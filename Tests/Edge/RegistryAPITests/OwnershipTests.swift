@@ -72,7 +72,7 @@ struct OwnershipTests {
         #expect(try await api.ask(.patch, path, as: owned.verizon, #"{"customer": "bolt"}"#).code == "port-pending")
         #expect(try await api.ask(.post, path + "/port/cancel", as: owned.telnyx).status == 200)
         #expect(try await api.ask(.patch, path, as: owned.verizon, #"{"customer": "bolt"}"#).status == 200)
-        #expect(try await api.ask(.post, path + "/port/restore", as: owned.telnyx).status == 403)
+        #expect(try await api.ask(.post, path + "/port/resubmit", as: owned.telnyx).status == 403)
     }
 
     @Test("A lock also keeps a canceled port from being restored")
@@ -80,7 +80,7 @@ struct OwnershipTests {
         #expect(try await api.ask(.post, path + "/port", as: owned.telnyx, "{}").status == 202)
         #expect(try await api.ask(.post, path + "/port/cancel", as: owned.telnyx).status == 200)
         #expect(try await api.ask(.post, path + "/lock", as: owned.acme).status == 200)
-        #expect(try await api.ask(.post, path + "/port/restore", as: owned.telnyx).code == "port-lock")
+        #expect(try await api.ask(.post, path + "/port/resubmit", as: owned.telnyx).code == "port-lock")
     }
 
     @Test("A new invitation in place of a subscriber ends that subscriber's PIN")

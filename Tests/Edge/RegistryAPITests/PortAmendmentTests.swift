@@ -34,7 +34,7 @@ struct PortAmendmentTests: MergerFixture {
     private func request(_ kind: Kind) async throws -> String {
         guard kind == .single else {
             let body = #"{"accountNumber": "7", "numbers": ["\#(OwnedNumber.number)"], "dueAt": "\#(day(12))"}"#
-            let order = try await api.must(.post, "/v1/port-orders", as: owned.telnyx, body)
+            let order = try await api.placeOrder(as: owned.telnyx, body)
             return "/v1/port-orders/" + (order["id"]?.string ?? "")
         }
         let path = OwnedNumber.path + "/port"
@@ -222,7 +222,6 @@ struct PortAmendmentTests: MergerFixture {
     @Test("A single port's agreed date stands until an earlier one is accepted", arguments: ["silence", "no", "yes"])
     func earlierDate(answer: String) async throws {
         let path = try await request(.single)
-        #expect(try await api.ask(.post, path + "/move", as: owned.telnyx, #"{"dueAt": "\#(day(1))"}"#).status == 422)
         try await api.must(.post, path + "/approve", as: owned.verizon, "{}")
         try await move(path, to: day(1), as: owned.telnyx)
         #expect(try await time("dueAt", of: path) == day(12))
@@ -252,14 +251,14 @@ struct PortAmendmentTests: MergerFixture {
         #expect(try await holder() == "9104")
     }
 
-    @Test("A single port keeps its later date when it is resubmitted or restored", arguments: [false, true])
+    @Test("A single port keeps its later date when it is resubmitted", arguments: [false, true])
     func keptDate(hasPIN: Bool) async throws {
         let path = OwnedNumber.path + "/port"
         if hasPIN {
             _ = try await owned.pin(as: owned.verizon)
             _ = try await owned.port(with: owned.pin(as: owned.verizon))
             try await move(path, to: day(12), as: owned.telnyx)
-            for verb in ["/cancel", "/restore"] { try await api.must(.post, path + verb, as: owned.telnyx, "{}") }
+            for verb in ["/cancel", "/resubmit"] { try await api.must(.post, path + verb, as: owned.telnyx, "{}") }
         } else {
             _ = try await request(.single)
             try await api.must(.post, path + "/reject", as: owned.verizon, #"{"cause": "account-number-mismatch"}"#)
@@ -330,27 +329,29 @@ struct PortAmendmentTests: MergerFixture {
         let body = #"{"numbers": ["\#(OwnedNumber.number)"], "dueAt": "\#(start.adding(milliseconds: 120_000))"}"#
         let path =
             "/v1/port-orders/"
-            + (try await api.must(.post, "/v1/port-orders", as: owned.telnyx, body)["id"]?.string ?? "")
+            + (try await api.placeOrder(as: owned.telnyx, body)["id"]?.string ?? "")
         try await move(path, to: start.adding(milliseconds: 36_000_000), as: owned.telnyx)
         try await api.must(.post, path + "/approve", as: owned.verizon, "{}")
         clock.advance(seconds: Self.hour)
         #expect(try await portNow(path)["code"] == "port-too-early")
     }
 
-    @Test("An unanswered port can't be moved back to just before it would be auto-approved")
+    @Test("An unanswered port that is moved back to its deadline isn't auto-approved")
     func movedBack() async throws {
         let path = try await request(.single)
         let deadline = try await time("respondBy", of: path)
         advance(to: deadline.adding(milliseconds: -120_000))
-        #expect(try await api.ask(.post, path + "/move", as: owned.telnyx, #"{"dueAt": "\#(deadline)"}"#).status == 422)
-        try await move(path, to: day(5), as: owned.telnyx)
+        try await move(path, to: deadline, as: owned.telnyx)
+        await api.passDueDate()
+        #expect(try await api.must(.get, path, as: owned.telnyx)["status"] == "expired")
     }
 
-    @Test("A restored port gives its owner a day again")
+    @Test("A resubmitted port gives its owner a day again")
     func restored() async throws {
         let path = try await approved(.single)
         advance(to: try await time("portNowFrom", of: path))
-        for verb in ["/cancel", "/restore"] { try await api.must(.post, path + verb, as: owned.telnyx, "{}") }
+        for verb in ["/cancel", "/resubmit"] { try await api.must(.post, path + verb, as: owned.telnyx, "{}") }
+        try await api.must(.post, path + "/approve", as: owned.verizon, "{}")
         #expect(try await portNow(path)["code"] == "port-too-early")
     }
 
@@ -365,7 +366,7 @@ struct PortAmendmentTests: MergerFixture {
             let body = #"{"pin": "\#(pin)", "numbers": ["\#(OwnedNumber.number)"], "dueAt": "\#(day(2))"}"#
             path =
                 "/v1/port-orders/"
-                + (try await api.must(.post, "/v1/port-orders", as: owned.telnyx, body)["id"]?.string ?? "")
+                + (try await api.placeOrder(as: owned.telnyx, body)["id"]?.string ?? "")
         }
         let early = #"{"dueAt": "\#(day(1).adding(milliseconds: -1))"}"#
         #expect(try await api.ask(.post, path + "/move", as: owned.telnyx, early).status == 422)
@@ -378,7 +379,9 @@ struct PortAmendmentTests: MergerFixture {
 
     @Test("One number of an order can't take the order's steps")
     func numberOfOrder() async throws {
-        let path = try await approved(.order)
+        try await allocate("\(home)2127360009")
+        let path = try await api.orderPort(of: [OwnedNumber.number, "\(home)2127360009"], as: owned.telnyx)
+        try await api.must(.post, path + "/approve", as: owned.verizon, "{}")
         advance(to: try await time("portNowFrom", of: path))
         let refused = try await portNow(OwnedNumber.path + "/port")
         #expect(refused["code"] == "port-ordered" && refused.text.contains("Use the order's ID"))
@@ -391,7 +394,7 @@ struct PortAmendmentTests: MergerFixture {
         _ = try await owned.port(with: owned.pin(as: owned.verizon))
         let id = try await api.must(.post, OwnedNumber.path + "/port/reverse", as: owned.verizon, "{}")["id"]?.string
         let path = "/v1/port-reversals/" + (id ?? "")
-        try await api.must(.post, path + "/decline", as: owned.telnyx, "{}")
+        try await api.must(.post, path + "/reject", as: owned.telnyx, "{}")
         let events = await events()
         #expect(events.map { $0["data"]?["reversal"]?["state"]?.string } == ["requested", "declined"])
         #expect(events.allSatisfy { $0["type"] == "port.reversal" && $0["data"]?["reversal"]?["path"]?.string == path })

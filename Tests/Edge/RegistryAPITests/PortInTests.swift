@@ -55,7 +55,7 @@ struct PortInTests: MergerFixture {
                 && column("silence", preview) == [nil, "approves", "approves"]
         )
         #expect(preview.text.ranges(of: #""routingNumbers":["\#(home)3129990000"]"#).count == 3)
-        #expect(try await [count("/v1/customers"), count("/v1/port-orders")] == [0, 0])
+        #expect(try await [count("/v1/customers"), count("/v1/port-queue")] == [0, 0])
 
         let placed = try await portIn(members, key: "k")
         #expect(
@@ -128,7 +128,7 @@ struct PortInTests: MergerFixture {
     func reusedID() async throws {
         try #require(try await portIn("", Array(numbers[..<2]), key: "k").status == 201)
         for list in [numbers, Array(numbers[3...])] { #expect(try await portIn("", list, key: "k").status >= 400) }
-        #expect(try await count("/v1/port-orders") == 1)
+        #expect(try await count("/v1/port-queue") == 1)
     }
 
     @Test("One PIN is not tried at two carriers, and a list stops at five wrong ones")

@@ -17,7 +17,7 @@ struct PortOrderTests {
 
     @Test("A dry run of a step on one number of an order answers as the real step does")
     func dryRunOfOneNumber() async throws {
-        #expect(try await api.ask(.post, "/v1/port-orders", as: telnyx, body(numbers)).status == 201)
+        #expect(try await api.ask(.post, "/v1/port-ins", as: telnyx, body(numbers)).status == 201)
         let path = "/v1/numbers/\(numbers[0])/port/cancel"
         let dryRun = try await api.ask(.post, path + "?dryRun=true", as: telnyx)
         let real = try await api.ask(.post, path, as: telnyx)
@@ -37,7 +37,7 @@ struct PortOrderTests {
         }
         #expect(try await api.ask(.post, path + "/reset", try await invite()).status == 200)
         let acceptance = try await invite()
-        #expect(try await api.ask(.post, "/v1/port-orders", as: telnyx, body(numbers)).status == 201)
+        #expect(try await api.ask(.post, "/v1/port-ins", as: telnyx, body(numbers)).status == 201)
         #expect(try await api.ask(.post, path + "/reset", acceptance).code == "wrong-code")
         api.core.clock.advance(seconds: 61)
         #expect(try await api.ask(.post, path + "/invite", as: verizon).code == "port-pending")
@@ -54,32 +54,34 @@ struct PortOrderTests {
 
     @Test("A correcting order needs only its original, a due date and the detail that was wrong")
     func correction() async throws {
-        let placed = try await api.ask(.post, "/v1/port-orders", as: telnyx, body(numbers, #", "name": "Acme""#))
-        let id = String(try #require(placed.text.firstMatch(of: /"id": ?"([^"]+)"/)).1)
-        let again = #"{"corrects": "\#(id)", "dueAt": "2026-02-07T22:00-05:00", "postalCode": "10026"}"#
-        #expect(try await api.ask(.post, "/v1/port-orders", as: telnyx, again).status == 422)
+        let placed = try await api.ask(.post, "/v1/port-ins", as: telnyx, body(numbers, #", "name": "Acme""#))
+        let id = try #require(placed.order)
+        let (path, again) = (
+            "/v1/port-orders/\(id)/resubmit", #"{"dueAt": "2026-02-07T22:00-05:00", "postalCode": "10026"}"#
+        )
+        #expect(try await api.ask(.post, path, as: telnyx, again).code == "port-state")
         let rejection = #"{"cause": "postal-code-mismatch", "numbers": ["\#(numbers[0])"]}"#
         #expect(try await api.ask(.post, "/v1/port-orders/\(id)/reject", as: verizon, rejection).status == 200)
-        let order = try await api.ask(.post, "/v1/port-orders", as: telnyx, again)
-        #expect(order.status == 201 && order["corrects"] == .string(id), "\(order.text)")
+        let order = try await api.ask(.post, path, as: telnyx, again)
+        #expect(order.status == 200 && order["corrects"] == .string(id), "\(order.text)")
         #expect(order["name"] == .string("Acme") && order["postalCode"] == .string("10026"))
         #expect(order["counts"]?["numbers"]?.integer == 1 && order.text.contains(numbers[0]))
     }
 
     @Test("The API contract by example: a check, an order, a response for one number, and one for the rest")
     func contract() async throws {
-        let check = try await api.ask(.post, "/v1/port-orders", as: telnyx, body(numbers, #", "dryRun": true"#))
-        #expect(check.status == 200 && check["state"] == .string("not-placed") && check["id"] == .null, "\(check.text)")
-        let order = try await api.ask(.post, "/v1/port-orders", as: telnyx, body(numbers))
-        #expect(order.status == 201 && order["state"] == .string("requested"), "\(order.text)")
+        let check = try await api.ask(.post, "/v1/port-ins", as: telnyx, body(numbers, #", "dryRun": true"#))
+        #expect(check.status == 200 && check.group?["state"] == "not-placed" && check.order == nil, "\(check.text)")
+        let order = try await api.placeOrder(as: telnyx, body(numbers))
+        #expect(order["state"] == .string("requested"), "\(order.text)")
         #expect(order["dueAt"] == .string("2026-02-08T03:00:00.000Z"))
         #expect(
             order["dueAtLocal"] == .string("2026-02-08 03:00 UTC")
                 || order.text.contains(home.choose(us: "America/New_York", gb: "Europe/London"))
         )
         let path = "/v1/port-orders/" + (try #require(order["id"]?.string))
-        let inbox = try await api.ask(.get, "/v1/port-orders?side=losing", as: verizon)
-        #expect(inbox["items"]?.elements?.first?["counts"]?["numbers"] == .number("3"))
+        let inbox = try await api.ask(.get, "/v1/port-queue?side=losing", as: verizon)
+        #expect(inbox["items"]?.elements?.first?["count"] == .number("3"))
         let rejection = #"{"cause": "POSTAL-CODE-MISMATCH", "numbers": ["\#(numbers[0])"]}"#
         #expect(try await api.ask(.post, path + "/reject", as: telnyx, rejection).status == 403)
         #expect(try await api.ask(.post, path + "/reject", as: verizon, rejection).status == 200)
@@ -99,12 +101,12 @@ struct PortOrderTests {
     func obstacles() async throws {
         _ = try await api.ask(.post, "/v1/numbers/\(numbers[0])/lock", as: verizon)
         let wanted = numbers + ["\(home)2127369999", "nonsense"]
-        let refused = try await api.ask(.post, "/v1/port-orders", as: telnyx, body(wanted))
-        #expect(refused.status == 200 && refused["id"] == .null, "\(refused.text)")
-        let codes = refused["numbers"]?.elements?.compactMap { $0["obstacles"]?.elements?.first?["code"]?.string }
+        let refused = try await api.ask(.post, "/v1/port-ins", as: telnyx, body(wanted))
+        #expect(refused.status == 200 && refused.order == nil, "\(refused.text)")
+        let codes = refused["notPortable"]?.elements?.compactMap { $0["obstacles"]?.elements?.first?["code"]?.string }
         #expect(codes == ["number", "port-lock", "not-assigned"])
-        let order = try await api.ask(.post, "/v1/port-orders", as: telnyx, body(wanted, #", "leaveOut": true"#))
-        #expect(order.status == 201 && order["counts"]?["numbers"] == .number("2"), "\(order.text)")
+        let order = try await api.ask(.post, "/v1/port-ins", as: telnyx, body(wanted, #", "leaveOut": true"#))
+        #expect(order.status == 201 && order.group?["numbers"]?.elements?.count == 2, "\(order.text)")
     }
 
     @Test("With a customer's PIN, an order needs no number list and no approval; without it, nothing is revealed")
@@ -120,15 +122,15 @@ struct PortOrderTests {
         let pin = try #require(issued["pin"]?.string)
         func order(_ pin: String, _ more: String = "") async throws -> Reply {
             let body = #"{"pin": "\#(pin)", "dueAt": "2026-02-07T22:00-05:00"\#(more)}"#
-            return try await api.ask(.post, "/v1/port-orders", as: telnyx, body)
+            return try await api.ask(.post, "/v1/port-ins", as: telnyx, body)
         }
         let wrong = try await order("7Q4M-K2XD-9F3T", #", "dryRun": true"#)
-        #expect(wrong.status == 403 && wrong["code"] == .string("wrong-pin") && !wrong.text.contains("\(home)212"))
+        #expect(wrong.group?["problem"]?["code"] == "wrong-pin" && !wrong.text.contains("\(home)212"))
         let placed = try await order(pin)
-        #expect(placed.status == 201 && placed["state"] == .string("approved"), "\(placed.text)")
-        #expect(placed["counts"]?["numbers"] == .number("2") && placed["hasPIN"] == .bool(true))
+        #expect(placed.status == 201 && placed.group?["state"] == "approved", "\(placed.text)")
+        #expect(placed.group?["numbers"]?.elements?.count == 2 && placed.group?["hasPIN"] == .bool(true))
         #expect(!placed.text.contains(pin) && !placed.text.contains("scrypt"))
-        let neither = try await api.ask(.post, "/v1/port-orders", as: telnyx, #"{"dueAt": "2026-02-07T22:00-05:00"}"#)
+        let neither = try await api.ask(.post, "/v1/port-ins", as: telnyx, #"{"dueAt": "2026-02-07T22:00-05:00"}"#)
         #expect(neither.status == 422)
     }
 
@@ -138,7 +140,7 @@ struct PortOrderTests {
         let body = #"{"name": "JANE DOE", "accountNumber": "4711"}"#
         let asked = try await api.ask(.post, path + "/port", as: telnyx, body)
         #expect(asked["number"]?["port"]?["accountNumber"] == .string("4711"), "\(asked.text)")
-        #expect(try await api.ask(.get, "/v1/ports?side=losing", as: verizon).text.contains("4711"))
+        #expect(try await api.ask(.get, "/v1/port-queue?side=losing", as: verizon).text.contains("4711"))
         #expect(try await api.ask(.get, path + "/port", as: verizon).text.contains("4711"))
         #expect(!(try await api.ask(.get, path)).text.contains("4711"))
         #expect(!(try await api.ask(.get, "/v1/numbers/export?ocn=9104", as: verizon)).text.contains("4711"))

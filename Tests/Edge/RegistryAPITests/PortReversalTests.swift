@@ -67,10 +67,11 @@ struct PortReversalTests {
         #expect(after == before)
         #expect(try await api.ask(.get, "/v1/session", as: subscriber).status == 401)
         for pin in [pin, laterPIN] { #expect(try await owned.port(with: pin).code == "wrong-pin") }
-        #expect(try await api.ask(.post, OwnedNumber.path + "/port/restore", as: owned.root).code == "port-state")
+        #expect(try await api.ask(.post, OwnedNumber.path + "/port/resubmit", as: owned.root).code == "port-state")
 
         for page in [
-            path, "/v1/port-reversals", OwnedNumber.path, OwnedNumber.path + "/history", "/v1/changes", "/v1/ports",
+            path, "/v1/port-reversals", OwnedNumber.path, OwnedNumber.path + "/history", "/v1/changes",
+            "/v1/port-queue",
         ] {
             #expect(try await !api.ask(.get, page, as: owned.telnyx).text.contains("SECRET"), "\(page)")
         }
@@ -116,11 +117,11 @@ struct PortReversalTests {
         let declined = try await ask(as: owned.verizon)
         #expect(try await api.ask(.get, declined, as: third).status == 404)
         #expect(try await api.ask(.post, declined + "/approve", as: third).status == 404)
-        #expect(try await api.ask(.post, declined + "/withdraw", as: owned.telnyx).code == "field")
-        try await api.must(.post, declined + "/decline", as: owned.telnyx)
+        #expect(try await api.ask(.post, declined + "/cancel", as: owned.telnyx).code == "field")
+        try await api.must(.post, declined + "/reject", as: owned.telnyx)
         #expect(try await api.ask(.post, declined + "/approve", as: owned.telnyx).code == "field")
         api.core.clock.advance(seconds: 1)
-        try await api.must(.post, try await ask(as: owned.verizon) + "/withdraw", as: owned.verizon)
+        try await api.must(.post, try await ask(as: owned.verizon) + "/cancel", as: owned.verizon)
 
         api.core.clock.advance(seconds: 1)
         let late = try await ask(as: owned.verizon)

@@ -62,7 +62,7 @@ struct PortRoutingTests: MergerFixture {
               {"numbers": ["\(others[1])"], "reachability": "sip:\(others[1])@hidden.example", "cnam": "HIDDEN DESK"}]
             """
         )
-        let placed = try await api.must(.post, "/v1/port-orders", as: telnyx, body)
+        let placed = try await api.placeOrder(as: telnyx, body)
         return "/v1/port-orders/" + (try #require(placed["id"]?.string, "\(placed.text)"))
     }
 
@@ -246,7 +246,7 @@ struct PortRoutingTests: MergerFixture {
             )
         }
         let stranger = orderBody(#""numbers": ["\#(number)"], "numberRouting": [{"numbers": ["\#(others[0])"]}]"#)
-        #expect(try await api.ask(.post, "/v1/port-orders", as: telnyx, stranger).status == 422)
+        #expect(try await api.ask(.post, "/v1/port-ins", as: telnyx, stranger).status == 422)
         try await api.must(.post, "/v1/numbers/\(others[2])/port/hand-over", as: root, body)
         try expectRouted(others[2])
         try await request()
@@ -259,19 +259,20 @@ struct PortRoutingTests: MergerFixture {
     func foreignLRN() async throws {
         let lrn = #""routingNumber": "\#(others[2])""#
         let own = orderBody(#""numbers": ["\#(number)"], "routing": {\#(lrn)}"#)
-        for (path, body) in [(port, #"{"routing": {\#(lrn)}}"#), ("/v1/port-orders", own)] {
+        for (path, body) in [(port, #"{"routing": {\#(lrn)}}"#), ("/v1/port-ins", own)] {
             let refused = try await api.ask(.post, path, as: telnyx, body)
-            #expect(refused.status == 422 && refused.text.contains("\(others[2]) belongs to 9104"), "\(refused.text)")
+            #expect((refused.group?["problem"] ?? refused.json)?["field"] == "routingNumber", "\(refused.text)")
+            #expect(refused.text.contains("\(others[2]) belongs to 9104"), "\(refused.text)")
         }
         try await api.must(.patch, "/v1/ocns/073H", as: root, "{\(lrn)}")
-        try await api.must(.post, "/v1/port-orders", as: telnyx, own)
+        try await api.placeOrder(as: telnyx, own)
     }
 
     @Test("The other parties see only the LRN, and administrators no customer", arguments: [true, false])
     func privacy(isOrder: Bool) async throws {
         var pages = [
             port, OwnedNumber.path, OwnedNumber.path + "/history", "/v1/numbers/\(others[1])/port", "/v1/changes",
-            "/v1/numbers", "/v1/ports?side=losing", "/v1/port-orders?side=losing",
+            "/v1/numbers", "/v1/port-queue?side=losing", "/v1/port-queue?side=losing",
         ]
         if isOrder { pages.append(try await order()) } else { try await request() }
         var shown = [try await api.ask(.post, port + "/cancel?dryRun=true", as: owned.acme).text]
@@ -301,7 +302,7 @@ struct PortRoutingTests: MergerFixture {
         try await reject()
         try await api.must(.post, port + "/resubmit", as: telnyx, #"{"routing": {"cnam": "SECOND"}}"#)
         try await api.must(.post, port + "/cancel", as: telnyx)
-        let kept = try await api.must(.post, port + "/restore", as: telnyx)["number"]?["port"]?["routing"]
+        let kept = try await api.must(.post, port + "/resubmit", as: telnyx)["number"]?["port"]?["routing"]
         #expect(kept?["cnam"]?.string == "SECOND" && kept?["customer"]?.string == zenith)
         try await reject()
         try await api.must(.post, port, as: try await owned.thirdCarrier(), "{}")
@@ -320,8 +321,7 @@ struct PortRoutingTests: MergerFixture {
         await api.passDueDate()
         try expectRouted(others[2])
         #expect(try record(others[0]).routingNumber == nil)
-        let body = orderBody(#""corrects": "\#(path.suffix(36))", "routing": {"cnam": "AGAIN"}"#)
-        try await api.must(.post, "/v1/port-orders", as: telnyx, body)
+        try await api.must(.post, path + "/resubmit", as: telnyx, #"{"routing": {"cnam": "AGAIN"}}"#)
         await api.passDueDate()
         #expect(try record(others[0]).routingNumber?.description == "\(home)2127380000")
         #expect(try record(others[0]).cnam == "AGAIN" && record(others[1]).cnam == "HIDDEN DESK")
@@ -335,7 +335,7 @@ struct PortRoutingTests: MergerFixture {
         try await api.must(.post, path + "/reject", as: verizon, #"{"cause": "not-authorised"}"#)
         try await api.must(.delete, "/v1/customers/" + zenith, as: telnyx)
         if isOrder {
-            try await api.must(.post, "/v1/port-orders", as: telnyx, orderBody(#""corrects": "\#(path.suffix(36))""#))
+            try await api.must(.post, path + "/resubmit", as: telnyx, "{}")
         } else {
             try await api.must(.post, port + "/resubmit", as: telnyx)
         }
@@ -456,14 +456,23 @@ struct PortRoutingTests: MergerFixture {
 
     // MARK: - Size
 
-    @Test("An order with too many different values is refused before its numbers are read")
+    @Test("An order with too many different values is refused")
     func tooLarge() async throws {
         let rows = (0..<3_000).map {
             #"{"numbers": ["\#(home)212737\#(1_000 + $0)"], "cnam": "EXTENSION \#(10_000 + $0)"}"#
         }
+        try await api.must(
+            .post,
+            "/v1/orders",
+            as: verizon,
+            #"{"operation": "allocate", "numbers": ["2127371000-3999"]}"#
+        )
         let members = #""numbers": ["2127371000-3999"], "numberRouting": [\#(rows.joined(separator: ","))]"#
-        let refused = try await api.ask(.post, "/v1/port-orders", as: telnyx, orderBody(members))
-        #expect(refused.status == 422 && refused.text.contains("several orders"), "\(refused.text.prefix(300))")
+        let refused = try await api.ask(.post, "/v1/port-ins", as: telnyx, orderBody(members))
+        #expect(
+            refused.group?["state"] == "refused" && refused.text.contains("several orders"),
+            "\(refused.text.prefix(300))"
+        )
     }
 
     @Test("20,000 numbers with an address each take a few bytes")

@@ -24,7 +24,7 @@ struct PortStepTests: MergerFixture {
     private func order() async throws -> String {
         let body = #"{"accountNumber": "acme", "numbers": \#(numbers), "dueAt": "\#(day(12))"}"#
         return "/v1/port-orders/"
-            + (try await api.must(.post, "/v1/port-orders", as: owned.telnyx, body)["id"]?.string ?? "")
+            + (try await api.placeOrder(as: owned.telnyx, body)["id"]?.string ?? "")
     }
 
     @discardableResult

@@ -56,10 +56,10 @@ struct PortTests {
         let asked = try await api.ask(.post, path + "/port", as: telnyx)
         #expect(asked.status == 202 && asked["state"] == .string("pending"))
         #expect(asked["completes_at"] == .string("2026-02-03T\(home.choose(us: "05", gb: "00")):00:00.000Z"))
-        let inbox = try await api.ask(.get, "/v1/ports?side=losing", as: verizon)
+        let inbox = try await api.ask(.get, "/v1/port-queue?side=losing", as: verizon)
         let item = try #require(inbox["items"]?.elements?.first)
-        #expect(item["port"]?["state"] == .string("requested") && item["port"]?["gaining"] == .string("073H"))
-        #expect(item["port"]?["respondBy"] == .string("2026-02-03T\(home.choose(us: "05", gb: "00")):00:00.000Z"))
+        #expect(item["state"] == .string("requested") && item["gaining"] == .string("073H"))
+        #expect(item["deadline"] == .string("2026-02-03T\(home.choose(us: "05", gb: "00")):00:00.000Z"))
         let stranger = try await api.ask(.get, path)
         #expect(stranger["port"] == nil, "a port is the parties' business")
         let bad = try await api.ask(.post, path + "/port/reject", as: verizon, #"{"cause": "too-dear"}"#)
@@ -76,7 +76,7 @@ struct PortTests {
         #expect(yes.status == 202 && yes["number"]?["port"]?["state"] == .string("approved"))
         let back = try await api.ask(.post, path + "/port/cancel", as: telnyx)
         #expect(back["state"] == .string("ended"))
-        #expect(try await api.ask(.post, path + "/port/restore", as: telnyx).status == 202)
+        #expect(try await api.ask(.post, path + "/port/resubmit", as: telnyx).status == 202)
         let pending = try await api.ask(.post, path + "/port", as: telnyx)
         #expect(pending.status == 409 && pending.code == "port-pending")
         let release = try await api.ask(.post, path + "/release", as: verizon)
@@ -88,35 +88,26 @@ struct PortTests {
         let pin = try await pin()
         _ = try await api.ask(.post, "/v1/numbers/\(home)2127360002/allocate", as: verizon)
         let body = """
-            {"ports": [{"number": "\(home)2127360001", "pin": "\(pin)"}, {"number": "nonsense"}, {"number": "\(home)2127360002"},
-                {"number": "\(home)2127360003"}, {"number": "(212) 736-0001"}, {"number": "\(home)2127360004", "pin": "12"}]}
+            {"numbers": ["\(home)2127360001", "nonsense", "\(home)2127360002", "\(home)2127360003", "(212) 736-0001"],
+             "pins": [{"numbers": ["\(home)2127360001"], "pin": "\(pin)"}], "leaveOut": true}
             """
-        let reply = try await api.ask(.post, "/v1/ports", as: telnyx, body)
-        #expect(reply.status == 200, "\(reply.text)")
-        let results = try #require(reply["results"]?.elements)
+        let reply = try await api.must(.post, "/v1/port-ins", as: telnyx, body)
+        #expect(reply.column("state", of: "groups") == ["completed", "requested"], "\(reply.text)")
         #expect(
-            results.compactMap { $0["outcome"]?.string }
-                == ["completed", "rejected", "pending", "rejected", "rejected", "rejected"]
+            reply["notPortable"]?.elements?.map { $0["obstacles"]?.elements?.first?["code"] } == [
+                "number", "not-assigned",
+            ]
         )
-        #expect(
-            results.map { $0["code"]?.string ?? "" } == ["", "number", "", "not-assigned", "field", "field"]
-        )
-        #expect(reply["counts"]?["completed"] == .number("1") && reply["counts"]?["rejected"] == .number("4"))
         #expect(!reply.text.contains(pin))
     }
 
-    @Test("A malformed number or PIN fails the whole request, and the error gives its position")
+    @Test("An overlong PIN fails the whole request, and the error does not repeat it")
     func overlong() async throws {
         let long = String(repeating: "0", count: 65)
-        let pin = try await api.ask(
-            .post,
-            "/v1/ports",
-            as: telnyx,
-            #"{"ports": [{"number": "0"}, {"number": "0", "pin": "\#(long)"}]}"#
-        )
-        #expect(pin.status == 422 && pin.text.contains("ports[1].pin") && !pin.text.contains(long), "\(pin.text)")
-        let number = try await api.ask(.post, "/v1/ports", as: telnyx, #"{"ports": [{"number": "\#(long)"}]}"#)
-        #expect(number.status == 422 && number.text.contains("ports[0].number"), "\(number.text)")
+        let body =
+            #"{"numbers": ["\#(home)2127360001"], "pins": [{"numbers": ["\#(home)2127360001"], "pin": "\#(long)"}]}"#
+        let pin = try await api.ask(.post, "/v1/port-ins", as: telnyx, body)
+        #expect(pin.status == 422 && pin["field"] == "pin" && !pin.text.contains(long), "\(pin.text)")
     }
 
     @Test("Portability is explained in plain words, and only the number's own users see the PIN status")

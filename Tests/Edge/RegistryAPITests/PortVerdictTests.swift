@@ -19,9 +19,7 @@ struct PortVerdictTests: MergerFixture {
 
     private func order(_ details: String = "", dueIn hours: Int = 300) async throws -> Reply {
         let due = api.core.clock.now.adding(milliseconds: Int64(hours) * 3_600_000)
-        return try await api.must(
-            .post,
-            "/v1/port-orders",
+        return try await api.placeOrder(
             as: owned.telnyx,
             #"{\#(details) "numbers": \#(numbers), "dueAt": "\#(due)"}"#
         )

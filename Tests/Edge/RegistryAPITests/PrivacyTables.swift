@@ -16,7 +16,7 @@ enum PrivacyTables {
     }
 
     static let records = [
-        Record("Port order", PortOrderRecord.self), Record("Customer", CustomerRecord.self),
+        Record("Port order", PortRecord.self), Record("Customer", CustomerRecord.self),
         Record("Account", AccountRecord.self), Record("Session", SessionRecord.self),
         Record("API key", APIKeyRecord.self), Record("Webhook", HookRecord.self),
         Record("Identity provider", IdentityProviderRecord.self), Record("Block request", BlockRequestRecord.self),

@@ -20,10 +20,10 @@ struct PrivacyTests {
             {"numbers": ["\(OwnedNumber.number)", "\(home)2127360002"], "dueAt": "2026-02-07T22:00-05:00", "name": "MARK-name",
              "accountNumber": "MARK-account", "reference": "MARK-reference", "remarks": "MARK-remarks"}
             """
-        let placed = try await api.ask(.post, "/v1/port-orders", as: owned.telnyx, body)
+        let placed = try await api.placeOrder(as: owned.telnyx, body)
         let order = "/v1/port-orders/" + (try #require(placed["id"]?.string, "\(placed.text)"))
         let auditor = try await owned.auditor()
-        for read in [order, "/v1/port-orders?ocn=073H"] {
+        for read in [order, "/v1/port-queue?ocn=073H"] {
             let reply = try await api.ask(.get, read, as: auditor)
             #expect(reply.status == 200 && reply.text.contains("requested") && !reply.text.contains("MARK"))
         }

@@ -92,8 +92,8 @@ struct RouteFeedTests {
     func portOrder(isLoadedLate: Bool) async throws {
         let list = numbers.prefix(5).map { "\"\($0)\"" }.joined(separator: ",")
         let body = #"{"numbers": [\#(list)], "dueAt": "\#(api.core.clock.now.adding(days: 1))"}"#
-        let placed = try await post("/v1/port-orders", body, as: api.core.telnyxToken)
-        let id = try #require((placed?["order"] ?? placed)?["id"]?.string)
+        let placed = try await post("/v1/port-ins", body, as: api.core.telnyxToken)
+        let id = try #require(placed?["groups"]?.elements?.first?["order"]?.string)
         try await post("/v1/port-orders/\(id)/approve")
         try await post("/v1/port-orders/\(id)/cancel", #"{"numbers": ["\#(numbers[4])"]}"#, as: api.core.telnyxToken)
         if !isLoadedLate { try await catchUp() }
@@ -150,7 +150,7 @@ struct RouteFeedTests {
         let number = "/v1/numbers/\(numbers[0])"
         for path in [
             number, number + "/history", "/v1/numbers", "/v1/changes", "/v1/snapshots/latest", "/v1/cluster",
-            "/v1/api-keys", "/v1/ports", "/v1/customers",
+            "/v1/api-keys", "/v1/port-queue", "/v1/customers",
         ] {
             #expect(try await api.ask(.get, path, as: token).status == 403, "\(path)")
         }

@@ -91,7 +91,7 @@ struct RouteGuardTests {
         try await setDefaultLRNs()
         let rows = #", "numberRouting": [{"numbers": ["\#(number)"], "customer": "1001"}]"#
         #expect(
-            warnings(try await api.must(.post, "/v1/port-orders", as: telnyx, order(rows))).contains(
+            warnings(try await api.must(.post, "/v1/port-ins", as: telnyx, order(rows))).contains(
                 "losing-carriers-values"
             )
         )
@@ -181,7 +181,7 @@ struct RouteGuardTests {
         try await setDefaultLRNs()
         try await api.must(
             .post,
-            isOrder ? "/v1/port-orders" : "/v1/numbers/\(number)/port",
+            isOrder ? "/v1/port-ins" : "/v1/numbers/\(number)/port",
             as: telnyx,
             isOrder ? order() : "{}"
         )
@@ -262,9 +262,10 @@ struct RouteGuardTests {
         for (path, token, body) in [
             (port, telnyx, "{}"), (port, telnyx, #"{"pin": "\#(pin)"}"#),
             (port + "/hand-over", verizon, #"{"ocn": "073H"}"#),
-            ("/v1/port-orders", telnyx, order()), ("/v1/numbers/\(british)/port/routing", telnyx, body("")),
+            ("/v1/port-ins", telnyx, order()), ("/v1/numbers/\(british)/port/routing", telnyx, body("")),
         ] {
-            #expect(try await api.ask(.post, path, as: token, body).json?["field"] == "routing", "\(path)")
+            let reply = try await api.ask(.post, path, as: token, body)
+            #expect((reply.group?["problem"] ?? reply.json)?["field"] == "routing", "\(path)")
         }
         try await api.must(
             .post,
@@ -283,13 +284,11 @@ struct RouteGuardTests {
             #""routingNumber": "+12129990005", "reachability": "sip:old.example.net", "customer": "\#(customer)""#
         try await api.must(.patch, "/v1/numbers/" + number, as: verizon, "{\(values)}")
         let body = order(#", "numberRouting": [{"numbers": ["\#(number)"], "cnam": "NEW", \#(values)}]"#)
-        let placed = try await api.ask(.post, "/v1/port-orders", as: telnyx, body, key: "o")
+        let placed = try await api.ask(.post, "/v1/port-ins", as: telnyx, body, key: "o")
+        #expect(warnings(placed) == ["losing-carriers-values"])
+        let retried = try await api.placeOrder(as: telnyx, body, key: "o")
         #expect(
-            warnings(placed) == ["losing-carriers-values"]
-                && placed.json?["numbers"]?.elements?.first?["routing"] == ["cnam": "NEW"]
-        )
-        #expect(
-            try await api.ask(.post, "/v1/port-orders", as: telnyx, body, key: "o").json?["id"] == placed.json?["id"]
+            retried["id"]?.string == placed.order && retried["numbers"]?.elements?.first?["routing"] == ["cnam": "NEW"]
         )
     }
 
@@ -305,7 +304,7 @@ struct RouteGuardTests {
             #"["\#(number)"]"#,
             with: numbers
         )
-        let placed = try await api.must(.post, "/v1/port-orders", as: telnyx, body)
+        let placed = try await api.must(.post, "/v1/port-ins", as: telnyx, body)
         #expect(warnings(placed).contains("losing-carriers-values") && !placed.text.contains(customer))
     }
 
@@ -317,7 +316,7 @@ struct RouteGuardTests {
         try await api.must(.post, "/v1/numbers/\(number)/port/hand-over", as: verizon, #"{"ocn": "6529"}"#)
         let body = order(#", "dryRun": true, "numberRouting": [{"numbers": ["\#(number)"], \#(address)}]"#)
         for (gaining, isIgnored) in [(telnyx, true), (verizon, false)] {
-            let reply = try await api.must(.post, "/v1/port-orders", as: gaining, body)
+            let reply = try await api.must(.post, "/v1/port-ins", as: gaining, body)
             #expect(warnings(reply).contains("losing-carriers-values") == isIgnored, "\(reply.text)")
         }
     }
@@ -342,7 +341,7 @@ struct RouteGuardTests {
         try await api.must(.post, block + "/transfer", as: root, #"{"ocn": "073H"}"#)
         let rows = #", "numberRouting": [{"numbers": ["\#(number)"], "routingNumber": "+12127360999"}]"#
         #expect(
-            warnings(try await api.must(.post, "/v1/port-orders", as: telnyx, order(rows))).contains(
+            warnings(try await api.must(.post, "/v1/port-ins", as: telnyx, order(rows))).contains(
                 "losing-carriers-values"
             )
         )
@@ -359,7 +358,8 @@ struct RouteGuardTests {
         try await api.must(.post, "/v1/numbers/+12127360002/allocate", as: verizon)
         let rows = #", "routing": {\#(common)}, "numberRouting": [{"numbers": ["\#(number)"], "customer": "\#(name)"}]"#
         let both = order(rows).replacing("[", with: #"["+12127360002", "#, maxReplacements: 1)
-        #expect(try await api.ask(.post, "/v1/port-orders", as: telnyx, both).json?["value"]?.string == name)
+        let reply = try await api.ask(.post, "/v1/port-ins", as: telnyx, both)
+        #expect(reply.order == nil && reply.text.contains(name), "\(reply.text)")
     }
 
     @Test("A list moves only the blocks whose numbers keep a route")
@@ -394,7 +394,7 @@ struct RouteGuardTests {
     func lastMinuteOrder() async throws {
         try await setDefaultLRNs()
         try await api.must(.post, "/v1/numbers/\(number)/port/hand-over", as: verizon, #"{"ocn": "6529"}"#)
-        let id = try await api.must(.post, "/v1/port-orders", as: telnyx, order())["id"]?.string ?? ""
+        let id = try await api.placeOrder(as: telnyx, order())["id"]?.string ?? ""
         try await api.must(.post, "/v1/port-orders/\(id)/approve", as: root, "{}")
         api.core.clock.advance(seconds: 14 * 86_400 - 30)
         try await merge(#""from": "9104", "to": "073H""#)

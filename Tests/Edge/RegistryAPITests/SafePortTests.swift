@@ -28,7 +28,7 @@ struct SafePortTests: MergerFixture {
         let body =
             #"{\#(details), "numbers": \#(numbers[..<count]), "dueAt": "\#(api.core.clock.now.adding(days: 12))"}"#
         return "/v1/port-orders/"
-            + (try await api.must(.post, "/v1/port-orders", as: owned.telnyx, body)["id"]?.string ?? "")
+            + (try await api.placeOrder(as: owned.telnyx, body)["id"]?.string ?? "")
     }
 
     /// Lets the nodes work until the deadline, and returns the numbers that port.
@@ -95,7 +95,7 @@ struct SafePortTests: MergerFixture {
             #"{"numbers": \#(numbers), "dueAt": "\#(api.core.clock.now.adding(days: 11))"}"#,
             api.core.clock.now.adding(days: 12)
         )
-        let placed = try await api.must(.post, "/v1/port-orders", as: owned.telnyx, body)
+        let placed = try await api.placeOrder(as: owned.telnyx, body)
         let path = "/v1/port-orders/" + (placed["id"]?.string ?? "")
         let respondBy = try #require(record(numbers[0]).port?.respondBy)
         let early = try await api.must(
@@ -148,7 +148,10 @@ struct SafePortTests: MergerFixture {
         let scope = step == "lock" ? "lockNumber" : "cancelPort"
         let key = try await api.makeKey(#""ocn": "9104", "role": "carrier", "scopes": ["\#(scope)"],"#, as: root)
         try await api.must(.post, OwnedNumber.path + "/" + step, as: key.token, "{}")
-        #expect(try await api.ask(.post, OwnedNumber.path + "/port/restore", as: owned.telnyx, "{}").status == 409)
+        if step == "lock" {
+            #expect(try await api.ask(.post, OwnedNumber.path + "/port/resubmit", as: owned.telnyx, "{}").status == 409)
+        }
+
         await api.passDueDate()
         #expect(try numbers.filter { try record($0).ocn == RegistryFixture.telnyx } == Array(numbers[1..<count]))
         let port = try record(numbers[0]).port

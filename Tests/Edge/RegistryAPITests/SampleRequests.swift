@@ -81,9 +81,9 @@ struct SampleRequests {
         "POST /v1/numbers/{number}/port/hand-over": #"{"ocn": "073H"}"#,
         "POST /v1/numbers/{number}/port/reject": #"{"cause": "number-not-served"}"#,
         "POST /v1/numbers/{number}/port/dispute": #"{"cause": "number-not-served"}"#,
-        "POST /v1/ports": #"{"ports": [{"number": "+12122200003"}]}"#,
+
         "POST /v1/port-ins": #"{"numbers": ["+12122200003"], "dryRun": true}"#,
-        "POST /v1/port-orders": #"{"numbers": ["+12122200003"], "dueAt": "DUE", "dryRun": true}"#,
+        "POST /v1/port-orders/{id}/dispute": #"{"cause": "general"}"#,
         "POST /v1/port-orders/{id}/reject": #"{"cause": "number-not-served"}"#,
         "POST /v1/port-orders/{id}/move": #"{"dueAt": "DUE"}"#,
         "POST /v1/port-orders/{id}/remark": #"{"text": "Ready?"}"#,

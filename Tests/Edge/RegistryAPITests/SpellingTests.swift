@@ -36,8 +36,6 @@ struct SpellingTests {
         let asked = try await api.must(.post, port, as: owned.telnyx, #"{"authorized_on": "2026-01-02"}"#)
         #expect(asked["number"]?["port"]?["authorisedOn"] == "2026-01-02")
         try await api.must(.post, port + "/cancel", as: owned.telnyx)
-        let canceled = try await api.must(.get, "/v1/ports?ended=true&state=canceled", as: owned.telnyx)
-        #expect(canceled["items"]?.elements?.count == 1)
         try await api.must(.post, port, as: owned.telnyx, "{}")
         let rejected = try await api.must(.post, port + "/reject", as: owned.verizon, #"{"cause": "not-authorized"}"#)
         #expect(rejected["number"]?["port"]?["cause"] == "not-authorised")
@@ -58,7 +56,7 @@ struct SpellingTests {
         let before = try await api.must(.get, OwnedNumber.path, as: owned.verizon).text
         for (path, token, members, outcome) in [
             ("/v1/port-ins", owned.telnyx, numbers, "not-placed"),
-            ("/v1/port-orders", owned.telnyx, numbers + #", "dueAt": "\#(due)""#, "not-placed"),
+            ("/v1/port-ins", owned.telnyx, numbers + #", "dueAt": "\#(due)""#, "not-placed"),
             ("/v1/orders", owned.verizon, numbers + #", "operation": "release""#, #""outcome":"possible""#),
         ] {
             let reply = try await api.must(.post, path + "?dryRun=true", as: token, "{\(members)\(member)}")

@@ -36,7 +36,7 @@ struct SubscriberAccountTests {
         let pin = try #require(pin["pin"]?.string, "\(pin.text)")
         let soon = api.core.clock.now.adding(milliseconds: 3_600_000)
         let order = #"{"numbers": ["\#(home)2127360001"], "pin": "\#(pin)", "dueAt": "\#(soon)", "dryRun": true}"#
-        let check = try await api.ask(.post, "/v1/port-orders", as: telnyx, order)
+        let check = try await api.ask(.post, "/v1/port-ins", as: telnyx, order)
         #expect(check.text.contains("hold period") == isHeld, "\(check.text)")
         let port = try await api.ask(.post, path + "/port", as: telnyx, #"{"pin": "\#(pin)"}"#)
         #expect(port["state"] == .string(isHeld ? "pending" : "completed"), "\(port.text)")

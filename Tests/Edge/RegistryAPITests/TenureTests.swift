@@ -191,8 +191,8 @@ struct TenureTests {
         #expect(try await api.must(.get, "/v1/port-reversals/" + single, as: root)["state"]?.string == "completed")
         try await handOver()
         #expect(try await reversed() == [true, true, true])
-        let list = try await api.must(.get, "/v1/port-orders?ended=true", as: owned.telnyx)
-        #expect(list["items"]?.elements?.map { $0["reversed"] } == [.bool(true)])
+        let list = try await api.must(.get, "/v1/port-queue?view=closed", as: owned.telnyx)
+        #expect(list["items"]?.elements?.filter { $0["kind"] == "order" }.map { $0["reversed"] } == [.bool(true)])
     }
 
     // MARK: - Visibility
@@ -322,7 +322,7 @@ struct TenureTests {
     func heldOrder() async throws {
         let due = api.core.clock.now.adding(days: 14)
         let body = #"{"numbers": ["\#(OwnedNumber.number)"], "dueAt": "\#(due)", "name": "Zebulon"}"#
-        let id = try await api.must(.post, "/v1/port-orders", as: owned.telnyx, body)["id"]?.string ?? ""
+        let id = try await api.placeOrder(as: owned.telnyx, body)["id"]?.string ?? ""
         try await api.must(.post, "/v1/port-orders/\(id)/cancel", as: owned.telnyx)
         try await api.must(.post, path + "/lock", as: root, hold)
         #expect(try await api.ask(.post, "/v1/port-orders/\(id)/erase", as: try await eraser("073H")).code == "locked")

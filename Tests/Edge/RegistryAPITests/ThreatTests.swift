@@ -90,7 +90,7 @@ struct ThreatTests {
             path, path + "/history", path + "/port", path + "/contact", other, other + "/history", customer,
             customer + "/history", "/v1/customers", "/v1/numbers", "/v1/numbers?ocn=9104",
             "/v1/numbers/export?ocn=9104",
-            "/v1/ports?side=losing&ocn=9104", "/v1/changes?kind=number",
+            "/v1/port-queue?side=losing&ocn=9104", "/v1/changes?kind=number",
         ]
         let marks = ["contact", "customer", "details", "notes", "other"]
         let readers: [(name: String, token: String, marks: [String])] = [

@@ -48,7 +48,8 @@ struct OfferedActionTests {
     func causesOfPartlyApprovedOrder() async throws {
         let path = try await order(dueInHours: 240)
         func causes() async throws -> Set<PortCause> {
-            let text = try await page(path)
+            // The form that disputes the whole port has reasons of its own.
+            let text = try await page(path).split(separator: "cause-form")[0]
             return Set(PortCause.allCases.filter { text.contains("<option value=\"\($0.rawValue)\"") })
         }
         let waiting = try await causes()

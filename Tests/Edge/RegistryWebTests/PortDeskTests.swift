@@ -40,7 +40,7 @@ struct PortDeskTests {
         return (numbers, id)
     }
 
-    private func order(at path: String?) async throws -> PortOrderRecord {
+    private func order(at path: String?) async throws -> PortRecord {
         try await world.portOrder(try #require(Identifier(uuid: String(path?.suffix(36) ?? ""))))
     }
 
@@ -176,15 +176,15 @@ struct PortDeskTests {
         let path = try #require(try await web.portIn(as: .carrier, typed).location)
         let id = try await order(at: path).id
         func reject(_ number: TelephoneNumber) async throws {
-            let step = ChangePortOrder.Step.reject(.accountNumberMismatch)
-            _ = try await registry.portOrders.change(id, step, numbers: [number], world.request(telnyx))
+            let step = PortStep.reject(.accountNumberMismatch)
+            _ = try await registry.ports.take(step, onOrder: id, numbers: [number], world.request(telnyx))
         }
         try await reject(numbers[1])
         #expect(try await attention("/home") == ["1", "1"])
         let rejected = try await page(path)
         #expect(rejected.contains("1 number rejected</strong> by Telnyx LLC") && rejected.contains("files.example"))
         #expect(rejected.contains("4 numbers requested</strong> by carrier@test.example"))
-        #expect(rejected.contains("Port order for 3 of 4 numbers"))
+        #expect(rejected.contains("Port of 3 of 4 numbers"))
         #expect(try await page("/ports").contains("Order for 3 of 4 numbers"))
         let export = try await page("/ports/export")
         #expect(export.contains("1 of 4 numbers rejected: the account") && export.contains(",4,1"), "\(export)")
@@ -212,7 +212,7 @@ struct PortDeskTests {
         for (cause, rejected) in [(PortCause.numberNotServed, numbers[..<1]), (.notAuthorised, numbers[1..<3])] {
             web.core.clock.advance(seconds: 1)
             let (id, request) = (try await order(at: path).id, world.request(telnyx))
-            _ = try await registry.portOrders.change(id, .reject(cause), numbers: Array(rejected), request)
+            _ = try await registry.ports.take(.reject(cause), onOrder: id, numbers: Array(rejected), request)
         }
         for expected in [numbers[1..<3], numbers[..<1]] {
             let placed = try await web.portIn(as: .carrier, WebFixture.portForm(in: try await page(path)))
@@ -227,11 +227,11 @@ struct PortDeskTests {
         let path = try #require(try await web.portIn(as: .carrier, typed).location)
         let (id, cause) = (try await order(at: path).id, PortCause.numberNotServed)
         let rejected = Array(numbers[..<2])
-        _ = try await registry.portOrders.change(id, .reject(cause), numbers: rejected, world.request(telnyx))
+        _ = try await registry.ports.take(.reject(cause), onOrder: id, numbers: rejected, world.request(telnyx))
         let again = typed.merging(["csv": "\(numbers[0])", "corrects": id.uuid]) { $1 }
         let correction = try #require(try await web.portIn(as: .carrier, again).location)
         _ = try await web.portIn(as: .carrier, ["csv": "\(numbers[3])"])
-        _ = try await registry.ports.move(of: numbers[3], .reject(cause), world.request(telnyx))
+        _ = try await registry.ports.take(.reject(cause), onPortOf: numbers[3], world.request(telnyx))
         #expect(try await attention("/home") == ["2", "2"])
 
         let scope = MergerScope(source: RegistryFixture.telnyx, target: RegistryFixture.verizon)
@@ -251,7 +251,7 @@ struct PortDeskTests {
         let number = try await telnyxNumbers(1).numbers[0]
         let path = "/numbers/\(number)/port"
         _ = try await web.portIn(as: .carrier, ["csv": "\(number)", "accountNumber": "4711"])
-        _ = try await registry.ports.move(of: number, .reject(.accountNumberMismatch), world.request(telnyx))
+        _ = try await registry.ports.take(.reject(.accountNumberMismatch), onPortOf: number, world.request(telnyx))
         let home = try await page("/home")
         #expect(home.contains(path) && home.contains("The account number does not match"))
         var fields = try form(path + "/resubmit", in: try await page(path))

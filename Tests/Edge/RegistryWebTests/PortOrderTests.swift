@@ -45,7 +45,11 @@ struct PortOrderTests {
             .record.id
         let path = "/port-orders/" + id.uuid
         #expect(try await web.ask(.get, path, as: .carrier).text.contains(#"name="reschedulings" value="0""#))
-        _ = try await orders.change(id, .move(to: now.adding(days: 1)), RegistryFixture.request("move", gaining))
+        _ = try await orders.steps.take(
+            .move(to: now.adding(days: 1)),
+            at: .order(id),
+            RegistryFixture.request("move", gaining)
+        )
         #expect(try await web.post(path + "/approve", as: .carrier, ["reschedulings": "0"]).status == 412)
         #expect(try await web.post(path + "/approve", as: .carrier, ["reschedulings": "1"]).status == 303)
     }

@@ -60,7 +60,7 @@ struct PortRoutingPageTests {
         return "/numbers/\(numbers[0])/port"
     }
 
-    private func order(at path: String) async throws -> PortOrderRecord {
+    private func order(at path: String) async throws -> PortRecord {
         let id = try #require(Identifier(uuid: String(path.suffix(36))))
         return try await registry.portOrders.show(id, caller: web.core.verizonCaller).record
     }
@@ -69,7 +69,7 @@ struct PortRoutingPageTests {
     func requested() async throws {
         let shown = try await page(try await requestPort())
         for value in ["\(home)2125550000", "NEW NAME"] { #expect(shown.contains("<dd>\(value)</dd>")) }
-        _ = try await registry.ports.move(of: numbers[0], .approve(dueAt: web.core.clock.now), telnyx)
+        _ = try await registry.ports.take(.approve(dueAt: web.core.clock.now), onPortOf: numbers[0], telnyx)
         let status = try await registry.numbers.show(numbers[0], caller: web.core.verizonCaller)
         guard case .held(let entry) = status else { throw RequestFailure.unknown }
         let record = entry.record
@@ -110,7 +110,7 @@ struct PortRoutingPageTests {
         _ = try await registry.ports.request(of: own[0], to: nil, pin: nil, routing: routing, telnyx)
         let id = try await world.order(Array(own[1...]))
         let changes = PortOrderRouting.Changes(common: routing, numbers: [own[1]: routing])
-        _ = try await registry.portOrders.setRouting(of: id, changes, telnyx)
+        _ = try await registry.ports.take(.route(changes), onOrder: id, telnyx)
         for path in ["/numbers/\(own[0])/port", "/port-orders/" + id.uuid] {
             let text = try await page(path)
             #expect(text.contains("<dd>\(home)2125550000</dd>") && !text.contains(path + "/routing"))
@@ -136,7 +136,7 @@ struct PortRoutingPageTests {
         #expect(changed.contains("<dd>OTHER</dd>") && changed.contains("New customer"))
         #expect(!changed.contains("private.example") && changed.ranges(of: "Routing changed").count == 2)
 
-        _ = try await registry.ports.move(of: numbers[0], .reject(.notAuthorised), telnyx)
+        _ = try await registry.ports.take(.reject(.notAuthorised), onPortOf: numbers[0], telnyx)
         let rejected = try await page(path)
         #expect(!rejected.contains(path + "/routing"))
         let resubmitted = try await submit(path + "/resubmit", on: rejected, ["routingNumber": "\(home)2125550001"])
@@ -162,8 +162,8 @@ struct PortRoutingPageTests {
         let original = try await order(at: path)
         #expect(original.routing.common.cnam == "OTHER" && original.routing.common.routingNumber == Self.lrn)
 
-        let step = ChangePortOrder.Step.reject(.notAuthorised)
-        _ = try await registry.portOrders.change(original.id, step, numbers: [numbers[0]], telnyx)
+        let step = PortStep.reject(.notAuthorised)
+        _ = try await registry.ports.take(step, onOrder: original.id, numbers: [numbers[0]], telnyx)
         let edits = ["csv": "\(numbers[0])", "due": "2026-02-20T22:00", "cnam": ""]
         let preview = try await submit(new, on: try await page(path), edits).text
         let resubmitted = try await submit(new, on: preview, edits.merging(["run": "checked"]) { $1 })

@@ -129,7 +129,7 @@ struct PortTests {
         #expect(try await web.ask(.get, "/ports", as: .carrier).text.contains("No open ports"))
     }
 
-    @Test("The subscriber stops a port and undoes that, as the table of states allows")
+    @Test("The subscriber stops a port, and only its gaining carrier can ask again")
     func stop() async throws {
         let web = try await WebFixture()
         _ = try await ask(web)
@@ -141,8 +141,8 @@ struct PortTests {
         #expect(try await web.post(path + "/port/approve", as: .subscriber).status == 403)
         #expect(try await web.post(path + "/port/cancel", as: .subscriber).status == 303)
         let stopped = try await web.ask(.get, path, as: .subscriber)
-        #expect(stopped.text.contains("Canceled by the subscriber") && stopped.text.contains("Undo cancellation"))
-        #expect(try await web.post(path + "/port/restore", as: .subscriber).status == 303)
+        #expect(stopped.text.contains("Canceled by the subscriber") && !stopped.text.contains("resubmit"))
+        #expect(try await web.post(path + "/port/resubmit", as: .systemAdministrator).status == 303)
         #expect(try await web.ask(.get, path, as: .subscriber).text.contains("Awaiting response"))
         // A lock stops it for good.
         #expect(try await web.post(path + "/lock", as: .subscriber).status == 303)
@@ -161,11 +161,11 @@ struct PortTests {
         #expect(conflict.text.contains("In conflict") && !conflict.text.contains("port/dispute"))
         let approved = try await web.post(path + "/port/approve", as: .carrier, [:])
         #expect(approved.status == 303, "\(approved.text)")
-        let soon = AmendPort.Step.move(to: web.core.clock.now.adding(milliseconds: 120_000))
+        let soon = PortStep.move(to: web.core.clock.now.adding(milliseconds: 120_000))
         for (id, caller) in [("earlier", web.core.telnyxCaller), ("accept", web.core.verizonCaller)] {
-            _ = try await web.core.registry.ports.amend(
-                portOf: WebFixture.number,
+            _ = try await web.core.registry.ports.take(
                 soon,
+                onPortOf: WebFixture.number,
                 RegistryFixture.request(id, caller)
             )
         }

@@ -140,7 +140,7 @@ struct PortWordingTests {
     func wholeOrder(verb: String) async throws {
         let order = try await order()
         let text = try await page(order, as: .systemAdministrator)
-        for title in ["Approve all numbers", "Cancel order"] {
+        for title in ["Approve all numbers", "Cancel port"] {
             #expect(text.contains("name=\"confirmTitle\" value=\"\(title)\""), "\(title)")
         }
         let forms = PageForm.all(in: text, at: order)
@@ -150,7 +150,7 @@ struct PortWordingTests {
         let question = try await web.post("\(order)/\(verb)", as: .systemAdministrator, asking)
         #expect(question.text.contains("These numbers stay where they are: \(WebFixture.number)"))
         let reply = try await web.post("\(order)/\(verb)", as: .systemAdministrator, values)
-        #expect(reply.notice == (verb == "reject" ? "The order was rejected." : "The order was canceled."))
+        #expect(reply.notice == (verb == "reject" ? "The port was rejected." : "The port was canceled."))
     }
 
     @Test("Only the carriers see the remarks on a single rejection, and a resubmission ends them")
@@ -168,7 +168,7 @@ struct PortWordingTests {
         let queue = try await page("/ports?ocn=073H", as: .systemAdministrator)
         #expect(queue.contains(#/Resubmit by</span> \w{3}, \w{3} \d+,/#))
         let again = RegistryFixture.request("again", web.core.telnyxCaller)
-        let record = try await registry.ports.move(of: WebFixture.number, .resubmit, again).record
+        let record = try await registry.ports.take(.resubmit(), onPortOf: WebFixture.number, again).record
         #expect(record.port?.details.answer == nil)
     }
 
@@ -176,9 +176,9 @@ struct PortWordingTests {
     func expiredDispute() async throws {
         try await request()
         let dispute = RegistryFixture.request("dispute", web.core.verizonCaller)
-        let answer = try await registry.ports.move(
-            of: WebFixture.number,
+        let answer = try await registry.ports.take(
             .dispute(.general),
+            onPortOf: WebFixture.number,
             remarks: "Call us",
             dispute
         )

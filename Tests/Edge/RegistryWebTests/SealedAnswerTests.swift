@@ -44,7 +44,8 @@ struct SealedAnswerTests {
         try await beta.must(.post, "/v1\(number)/port", "{\(details)}", as: token)
         let order =
             #"{"numbers": ["+12122200772"], "dueAt": "\#(due)", "reference": "hush", "remarks": "hush", \#(details)}"#
-        return "/port-orders/" + (try await beta.must(.post, "/v1/port-orders", order, as: token)["id"]?.string ?? "")
+        let groups = try await beta.must(.post, "/v1/port-ins", order, as: token)["groups"]
+        return "/port-orders/" + (groups?.elements?.first?["order"]?.string ?? "")
     }
 
     private var due: Timestamp { own.core.clock.now.adding(days: 10) }
@@ -81,17 +82,16 @@ struct SealedAnswerTests {
         func check(_ reply: WebFixture.Reply, _ path: String) {
             #expect(reply.status < 400 && !reply.hasPrivateText, "\(path)")
         }
-        let shared = [number, number + "/port", "/numbers", "/ports", order]
-        let paths = [
-            number + "/history", number + "?version=1", "/numbers/+12122200772/port", "/numbers/export", "/changes",
-            "/port-orders",
-        ]
+        let (shared, lists) = ([number, number + "/port", "/numbers", order], ["/changes", "/port-queue"])
+        let paths = [number + "/history", number + "?version=1", "/numbers/+12122200772/port", "/numbers/export"]
         for token in [own.core.verizonToken, cluster.alpha.token] {
-            for path in shared + paths { check(try await node.call(.get, "/v1" + path, as: token), path) }
+            for path in shared + lists + paths { check(try await node.call(.get, "/v1" + path, as: token), path) }
             check(try await node.call(.post, "/v1\(served)/release?dryRun=true&preview=true", as: token), "preview")
         }
         for visitor in [WebFixture.Visitor.carrier, .systemAdministrator] {
-            for path in shared + ["/", "/numbers.csv", "/ports?view=all", "/numbers?column=notes&column=custom.plan"] {
+            for path in shared + [
+                "/", "/ports", "/numbers.csv", "/ports?view=all", "/numbers?column=notes&column=custom.plan",
+            ] {
                 check(try await node.ask(.get, path, as: visitor), path)
             }
         }
@@ -150,9 +150,9 @@ struct SealedAnswerTests {
     func correction() async throws {
         let order = try await requestPorts()
         try await rival.must(.post, "/v1\(order)/reject", #"{"cause": "not-authorised"}"#)
-        let body = #"{"corrects": "\#(order.suffix(36))", "dueAt": "\#(due)"}"#
+        let body = #"{"dueAt": "\#(due)"}"#
         #expect(
-            try await rival.call(.post, "/v1/port-orders", body, as: own.core.telnyxToken).text.contains(
+            try await rival.call(.post, "/v1\(order)/resubmit", body, as: own.core.telnyxToken).text.contains(
                 "member company beta"
             )
         )
@@ -411,7 +411,7 @@ struct SealedAnswerTests {
             (.post, "/hooks", "{@}", ["url"], cluster.alpha.token),
             (.post, free + "/port", "{@}", details, telnyx),
             (.post, number + "/port/resubmit", "{@}", details, telnyx),
-            (.post, "/port-orders", listed, details + ["reference", "remarks"], telnyx),
+
             (.post, "/port-ins", listed, details + ["reference", "remarks"], telnyx),
             (.post, number + "/port/reject", rejection, ["remarks"], verizon),
             (.post, order + "/reject", rejection, ["remarks"], verizon),

@@ -13,12 +13,12 @@ struct ConfirmationTests {
     /// Commands that only read, add, restore, or answer a request, and tools that work on data of their own.
     private static let harmless = [
         "demo", "simulate", "bench", "node", "route-server", "doctor", "login", "logout", "whoami", "report",
-        "number allocate", "number reserve", "number resume", "number administrative", "port dispute", "port restore",
-        "port resubmit", "port reversal reject", "port reversal cancel", "contact update", "contact verify",
+        "number allocate", "number reserve", "number resume", "number administrative", "port dispute",
+        "port resubmit", "contact update", "contact verify",
         "customer add", "country add", "field add",
         "customer ports", "block request", "block requests", "ocn activate", "ocn contacts",
         "ocn certificate add", "area open", "account add", "account enable", "account password", "key add", "hook add",
-        "hook deliveries", "hook resend", "account invite", "merger stop", "port routing", "port order routing",
+        "hook deliveries", "hook resend", "account invite", "merger stop", "port routing",
         "erase list-holds", "proposal reject", "port remark", "port correct",
     ]
 
@@ -94,7 +94,7 @@ struct ConfirmationTests {
         #expect(try e164("order place release --block 1212736-1 --ends-with 99 --yes").status == 64)
         #expect(try e164("order place release --customer Z --yes").output.contains("'Z': customer"))
         #expect(try e164("customer list --node http://127.0.0.1:\(demo.basePort)").output.contains("Bolt"))
-        for words in ["number release 2127361000", "port request 2127361000 --without-pin"] {
+        for words in ["number release 2127361000", "port transfer 2127361000 --to 073H"] {
             let asked = try e164(words, answering: "n")
             #expect(asked.status == 1 && asked.output.contains("read as North America (+1)"), "\(asked.output)")
         }
@@ -125,23 +125,25 @@ struct ConfirmationTests {
             try #require(result.status == 0, "\(result.text)")
         }
         let due = ISO8601DateFormatter().string(from: Date() + 14 * 86_400)
-        let place = ["port", "order", "place", "+12122100100", "+12122100101", "--ocn", "073H", "--due", due]
+        let place = ["port", "in", "+12122100100", "+12122100101", "--ocn", "073H", "--due", due]
         let declined = try await cluster.runOnTerminal(place + ["--leave-out", "--lrn", "212-739-0000"], answer: "n")
-        for line in ["would port +12122100100.", "left out: +12122100101.", "+12127390000", "Nothing was changed"] {
+        for line in [
+            "numbers      +12122100100", "Not portable: 1", "+12122100101", "+12127390000", "Nothing was changed",
+        ] {
             #expect(declined.contains(line), "\(declined)")
         }
         let unrouted = try await cluster.runOnTerminal(
-            ["port", "request", "+12122100100", "--ocn", "073H", "--without-pin"],
+            ["port", "in", "+12122100100", "--ocn", "073H"],
             answer: "y"
         )
         #expect(unrouted.contains("e164 ocn update 073H --lrn NUMBER"), "\(unrouted)")
         try #require(try await cluster.run(["ocn", "update", "073H", "--lrn", "+12127390000"], at: [1]).status == 0)
         let refused = try await cluster.runOnTerminal(place, answer: "y")
-        #expect(refused.contains("obstructed") && !refused.contains("[y/N]"), "\(refused)")
+        #expect(refused.contains("pass --leave-out") && !refused.contains("[y/N]"), "\(refused)")
         let whole = try await cluster.runOnTerminal(place + ["--dry-run"], answer: "")
-        #expect(whole.contains("No order would be placed") && whole.contains("Dry run"), "\(whole)")
+        #expect(whole.contains("Not portable: 1") && whole.contains("Dry run"), "\(whole)")
         let single = try await cluster.runOnTerminal(
-            ["port", "request", "+12122100100", "--ocn", "073H", "--without-pin"],
+            ["port", "in", "+12122100100", "--ocn", "073H"],
             answer: "n"
         )
         #expect(single.contains("Nothing was changed"), "\(single)")

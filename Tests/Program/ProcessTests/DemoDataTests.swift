@@ -6,8 +6,8 @@ import Testing
 struct DemoDataTests {
     /// Prints what the samples consist of, as Verizon and Telnyx see them.
     private static let census = """
-        for ocn in 9104 073H; do for list in 'customer list' 'port list' \
-        'port order list' 'block requests list'; do e164 $list --as $ocn --quiet | wc -l; done; done | xargs
+        for ocn in 9104 073H; do for list in 'customer list' 'port queue --view all --side gaining' \
+        'port queue --view attention' 'block requests list'; do e164 $list --as $ocn --quiet | wc -l; done; done | xargs
         """
 
     @Test(
@@ -30,7 +30,7 @@ struct DemoDataTests {
             _ = try shell.run("rm -f e164-demo/sample-data")
             demo = try TestDemo(resuming: demo)
             try await demo.waitUntilReady()
-            #expect(try shell.run(Self.census).output.contains("4 2 1 1 3 1 1 0"), "\(demo.output)")
+            #expect(try shell.run(Self.census).output.contains("4 3 2 1 3 3 2 0"), "\(demo.output)")
             #expect(!demo.output.contains("sample data is missing"), "\(demo.output)")
         }
         #expect(try shell.run("grep -v '\"pid\"' e164-demo/demo.json").output == file)

@@ -224,7 +224,7 @@ struct PortingTests {
     private static func expectNowhere(_ secrets: [String], _ cluster: TestCluster, _ number: String) async throws {
         let paths = [
             "/v1/numbers/\(number)", "/v1/numbers/\(number)/history?verify=true", "/v1/changes", "/metrics",
-            "/v1/numbers/export?ocn=073H", "/v1/numbers/export?ocn=9104", "/v1/ports?ocn=073H&ended=true",
+            "/v1/numbers/export?ocn=073H", "/v1/numbers/export?ocn=9104", "/v1/port-queue?ocn=073H&view=closed",
             "/v1/numbers/\(number)/port", "/v1/numbers/\(number)/pin/status", "/v1/ocns/073H/history",
         ]
         var places: [(name: String, text: String)] = (1...3).map { ("log of node \($0)", cluster.log($0)) }

@@ -22,7 +22,7 @@ struct RouteServerTests {
         try await world.require("/v1/ocns/5274", #"{"routingNumber": "+19175550000"}"#, .PATCH)
         for number in ordered { try await world.require("/v1/numbers/\(number)/allocate", #"{"ocn": "9104"}"#) }
         let order = #"{"ocn": "5274", "numbers": \#(ordered), "dueAt": "\#(RouteWorld.orderDueTime)"}"#
-        try await world.require("/v1/port-orders/\(try await world.require("/v1/port-orders", order))/approve")
+        try await world.require(try await world.placeOrder(order) + "/approve")
         let routed = try await world.placeRoutedOrder()
         // Two area codes that close and reopen: one with a number and a block, and one outside +1.
         let (areaCodes, inAreas) = (["303", "44-20"], ["+13037360001", "+442079460958"])

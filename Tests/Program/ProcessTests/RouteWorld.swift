@@ -100,6 +100,13 @@ final class RouteWorld {
         succeeded.insert("port routing")
     }
 
+    /// Returns the order's path.
+    func placeOrder(_ body: String) async throws -> String {
+        let placed = try await cluster.call(.POST, liveNodes[0], "/v1/port-ins", body: body)
+        let id = placed.text.firstMatch(of: /"order":"([^"]+)"/)?.1
+        return "/v1/port-orders/" + (try #require(id, "\(placed.text)"))
+    }
+
     /// Places and approves a port order with routing, and then changes that routing in both ways.
     ///
     /// - Returns: For each of its numbers, the ENUM rules that it must have once the order is due.
@@ -113,7 +120,7 @@ final class RouteWorld {
              "numberRouting": [{"numbers": ["\(numbers[1])"], "reachability": "sip:\(numbers[1])@c.example"},
                                {"numbers": ["\(numbers[2])"], "routingNumber": "+19175550003"}]}
             """
-        let path = "/v1/port-orders/" + (try await require("/v1/port-orders", order))
+        let path = try await placeOrder(order)
         try await require(path + "/approve")
         try await require(path + "/routing", #"{"routing": {"routingNumber": "+19175550002"}}"#)
         try await require("/v1/numbers/\(numbers[3])/port/routing", #"{"routingNumber": "+19175550004"}"#)

@@ -80,8 +80,8 @@ final class ScriptTests {
         let port: String = "+12127362001 --ocn 555K"
         try expect("e164 number allocate +12127362001 --ocn 9104", status: 0)
         try expect("e164 port check \(port)", status: 1, "has no default LRN")
-        try expect("e164 port request \(port) --dry-run", status: 1, "has no default LRN")
-        try expect("e164 port request \(port) --dry-run --lrn +12127361999", status: 0)
+        try expect("e164 port in \(port) --dry-run", status: 1, "has no default LRN")
+        try expect("e164 port in \(port) --dry-run --lrn +12127361999", status: 0)
     }
 
     @Test("An import fails for one rejected row or doubtful column, and keeps its files private and whole")

@@ -224,8 +224,8 @@ struct SecretsTests {
         let mistyped = await watch.add("mistyped PIN", "3H8K-W5RT-B2YZ-7")
         let try2 = #"{"pin": "\#(mistyped)", "ocn": "073H"}"#
         _ = try await ask("a mistyped PIN", .POST, 1, path + "/port", try2, expecting: 422)
-        let list = #"{"ocn": "073H", "ports": [{"number": "\#(Self.number)", "pin": "\#(wrong)"}]}"#
-        _ = try await ask("a wrong PIN in a list", .POST, 2, "/v1/ports", list, expecting: 200)
+        let list = #"{"ocn": "073H", "numbers": ["\#(Self.number)"], "pin": "\#(wrong)"}"#
+        _ = try await ask("a wrong PIN in a list", .POST, 2, "/v1/port-ins", list, expecting: 200)
         let right = #"{"pin": "\#(second)", "ocn": "073H"}"#
         let port = try await ask("the right PIN", .POST, 3, path + "/port", right, expecting: 202, request: "port")
         #expect(port.json["state"] == "pending", "a contact was changed, so the port cools")
@@ -248,11 +248,11 @@ struct SecretsTests {
             (path + "/reset", #"{"code": {"\#(secret)": 1}, "password": "\#(secret)"}"#),
             (path + "/pin", #"{"mode": "set", "pin": "\#(secret)"}"#), (path + "/port", #"{"pin": "\#(secret)"}"#),
             (path + "/contact/verify", #"{"code": "\#(secret)"}"#),
-            ("/v1/ports", #"{"ports": [{"number": "\#(Self.number)", "pin": "\#(secret)"}]}"#),
+            ("/v1/port-ins", #"{"numbers": ["\#(Self.number)"], "pin": "\#(secret)"}"#),
         ]
         for (path, body) in bodies {
             let answer = try await ask("a bad request to \(path)", .POST, 2, path, body, token: key)
-            #expect(answer.status >= 400 || path == "/v1/ports", "\(path) \(body): \(answer.status)")
+            #expect(answer.status >= 400, "\(path) \(body): \(answer.status)")
         }
         _ = try await ask("no such token", .GET, 1, "/v1/session", token: secret, expecting: 401)
         let forged = await watch.add("forged key", cluster.firstKey.dropLast(4) + "0000")
@@ -270,8 +270,9 @@ struct SecretsTests {
             [
                 number, number + "/history?verify=true", number + "/port", number + "/pin/status", number + "/contact",
                 number + "/portability", "/v1/numbers?ocn=9104", "/v1/numbers/export?ocn=9104",
-                "/v1/numbers/export?ocn=9104&format=csv", "/v1/numbers/export?ocn=073H", "/v1/ports?ocn=073H",
-                "/v1/ports?ocn=073H&ended=true", "/v1/ports?side=losing&ocn=9104&ended=true", "/v1/changes?limit=1000",
+                "/v1/numbers/export?ocn=9104&format=csv", "/v1/numbers/export?ocn=073H", "/v1/port-queue?ocn=073H",
+                "/v1/port-queue?ocn=073H&view=closed", "/v1/port-queue?side=losing&ocn=9104&view=closed",
+                "/v1/changes?limit=1000",
                 "/v1/accounts", "/v1/accounts/\(Self.manager)", "/v1/accounts/\(Self.manager)/history?verify=true",
                 "/v1/api-keys", "/v1/messages", "/v1/cluster", "/v1/ocns/9104/history",
                 "/v1/ocns/073H/history", "/v1/reports/utilisation?ocn=9104", "/v1/openapi.json", "/metrics", "/healthz",

@@ -4,7 +4,7 @@ import Testing
 /// Everything that comments, messages, and pages cite must exist: numbered rules, pages, headings, and files.
 struct CitationTests {
     /// The pages that explain numbered rules. On these pages, a table row or list item starts with the rule's number.
-    static let explaining = ["internals/PROTOCOL", "concepts/RULES", "concepts/PORTING", "internals/TESTING"]
+    static let explaining = ["internals/PROTOCOL", "concepts/RULES", "reference/PORT-RULES", "internals/TESTING"]
         .map { "docs/\($0).md" }
 
     /// Means 211, 311, and so on. It is not a rule.

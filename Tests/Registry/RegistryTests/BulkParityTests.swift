@@ -82,7 +82,7 @@ struct BulkParityTests {
         let (one, many) = (numbers[0], numbers[1])
         let (ports, request) = (registry.ports, request(.customer, one))
         switch action {
-        case "stop": _ = try? await ports.move(of: one, .cancel, request)
+        case "stop": _ = try? await ports.take(.cancel, onPortOf: one, request)
         case "lock": _ = try? await registry.numbers.lock(one, nil, request)
         case "unlock": _ = try? await registry.numbers.unlock(one, nil, request)
         default: _ = try? await ports.setPIN(of: one, chosen: nil, request)
@@ -181,7 +181,7 @@ struct BulkParityTests {
         case .portRequested, .portApproved, .portDue:
             _ = try await ports.request(of: number, to: nil, pin: nil, request(.gainingCarrier, number))
             guard situation != .portRequested else { return }
-            _ = try await ports.move(of: number, .approve(dueAt: nil), carrier)
+            _ = try await ports.take(.approve(dueAt: nil), onPortOf: number, carrier)
         }
     }
 

@@ -92,7 +92,7 @@ struct CustomerProtectionTests {
         let dueAt = try await world.portOrder(id).dueAt
         for _ in 0..<RequestRing.maximumCount {
             let request = world.request(world.fixture.telnyxCaller)
-            _ = try? await world.fixture.registry.portOrders.change(id, .move(to: dueAt), request)
+            _ = try? await world.fixture.registry.ports.take(.move(to: dueAt), onOrder: id, request)
         }
         #expect(try await stop(nil).count(where: \.isDone) == 2)
         #expect(try await world.portOrder(id).state == .cancelled)

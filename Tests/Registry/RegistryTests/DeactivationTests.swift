@@ -121,7 +121,7 @@ struct DeactivationTests {
         cluster.second.registers.fallBehind()
         try await cluster.deactivation(waitsFor: [2])
         let restored = await refusal {
-            try await registry.ports.move(of: number, .restore, request("again", fixture.administrator))
+            try await registry.ports.take(.resubmit(), onPortOf: number, request("again", fixture.administrator))
         }
         guard case .ocnInactive? = restored else { throw Unexpected() }
         fixture.clock.advance(days: 2)

@@ -30,7 +30,7 @@ struct LateHoldTests {
 
     private func canceledOrder(of numbers: [TelephoneNumber]) async throws -> Identifier {
         let id = try await world.order(numbers)
-        _ = try await registry.portOrders.change(id, .cancel, world.request(fixture.telnyxCaller))
+        _ = try await registry.ports.take(.cancel, onOrder: id, world.request(fixture.telnyxCaller))
         await registry.portOrders.workOnce()
         return id
     }

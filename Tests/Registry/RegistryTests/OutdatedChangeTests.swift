@@ -36,7 +36,7 @@ struct OutdatedChangeTests {
         let ports = fixture.registry.ports
         _ = try await ports.request(of: number, to: nil, pin: nil, world.request(fixture.telnyxCaller))
         let dueAt = fixture.clock.now.adding(milliseconds: 60_000)
-        _ = try await ports.move(of: number, .approve(dueAt: dueAt), world.request(fixture.verizonCaller))
+        _ = try await ports.take(.approve(dueAt: dueAt), onPortOf: number, world.request(fixture.verizonCaller))
         let request = world.request(world.user(of: world.acme))
         let outcome = try await delaying {
             if isLock { return try await ports.setLocks(of: world.acme, isLocked: true, request) }

@@ -123,7 +123,9 @@ struct PINGuessingTests {
         for (id, node) in [("before", await newNode()), ("after", fixture.registry)] {
             fixture.registers.prepare(Array(repeating: .unharmed, count: 20))
             fixture.registers.prepare(.unknown(isWritten: false), .refused(.noQuorum))
-            let codes = await node.ports.request(list, to: nil, isSimple: true, gaining(id)).map(code)
+            let codes = await node.ports.request(list, to: RegistryFixture.telnyx, isSimple: true, gaining(id)).map(
+                code
+            )
             #expect(codes == Array(repeating: "wrong-pin", count: 20) + ["rate-limited"])
             #expect(carrier?.record.portAttempts == nil)
         }

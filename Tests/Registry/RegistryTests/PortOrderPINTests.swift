@@ -102,7 +102,7 @@ struct PortOrderPINTests {
         let start = fixture.clock.now
         let order = try #require(try await place("place", draft(nil, pin)).order?.record)
         let tom = Caller(role: .customer, ocn: RegistryFixture.verizon, actor: "tom", customer: customer)
-        let stop = try await registry.ports.move(of: numbers[0], .cancel, RegistryFixture.request("stop", tom))
+        let stop = try await registry.ports.take(.cancel, onPortOf: numbers[0], RegistryFixture.request("stop", tom))
         #expect(stop.record.portState == .cancelled)
         fixture.clock.advance(seconds: 86_400)
         await registry.portOrders.workOnce()

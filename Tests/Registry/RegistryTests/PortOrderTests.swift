@@ -30,7 +30,7 @@ struct PortOrderTests {
     private func agreed() async throws -> Identifier {
         let id = try #require(try await place().order?.record.id)
         let approve = request("approve", fixture.verizonCaller)
-        #expect(try await fixture.registry.portOrders.change(id, .approve, approve).record.state == .approved)
+        #expect(try await fixture.registry.ports.take(.approve(), onOrder: id, approve).record.state == .approved)
         return id
     }
 
@@ -144,7 +144,11 @@ struct PortOrderTests {
         let administrator = fixture.administrator
         let lock = try await numbers.lock(self.numbers[0], .registryPort, request("lock", administrator))
         #expect(lock.record.boundOrder == nil)
-        let cancelled = try await ports.move(of: self.numbers[1], .cancel, request("cancel", fixture.telnyxCaller))
+        let cancelled = try await ports.take(
+            .cancel,
+            onPortOf: self.numbers[1],
+            request("cancel", fixture.telnyxCaller)
+        )
         #expect(cancelled.record.portState == .cancelled)
         let release = await refusal { try await numbers.release(self.numbers[2], request("release", administrator)) }
         #expect(release == .portOrdered(id))
@@ -162,13 +166,14 @@ struct PortOrderTests {
     func reading() async throws {
         let id = try #require(try await place().order?.record.id)
         let portOrders = fixture.registry.portOrders
-        let wanted: [(PortsQuery.Side, Caller, Int)] = [
+        let wanted: [(PortSide, Caller, Int)] = [
             (.losing, fixture.verizonCaller, 1), (.losing, fixture.telnyxCaller, 0),
             (.gaining, fixture.administrator, 1),
         ]
         for (side, caller, count) in wanted {
-            let page = try await portOrders.list(.init(side: side, limit: 10), caller: caller)
-            #expect(page.items.count == count)
+            var query = PortQueueQuery(limit: 10)
+            query.side = side
+            #expect(try await fixture.registry.portQueue.list(query, caller: caller).entries.count == count)
         }
         let stranger = Caller(role: .carrier, ocn: RegistryFixture.defunct, actor: "key:x")
         #expect(await refusal { try await portOrders.show(id, caller: stranger) } == .notFound)

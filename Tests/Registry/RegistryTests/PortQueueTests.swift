@@ -28,17 +28,17 @@ struct PortQueueTests {
     }
 
     @discardableResult
-    private func step(_ number: TelephoneNumber, _ step: MovePort.Step, _ caller: Caller) async throws -> Versioned<
+    private func step(_ number: TelephoneNumber, _ step: PortStep, _ caller: Caller) async throws -> Versioned<
         NumberRecord
     > {
-        try await registry.ports.move(of: number, step, world.request(caller))
+        try await registry.ports.take(step, onPortOf: number, world.request(caller))
     }
 
     private func reject(_ numbers: [TelephoneNumber], in id: Identifier) async throws {
-        let step = ChangePortOrder.Step.reject(.accountNumberMismatch)
-        _ = try await registry.portOrders.change(
-            id,
+        let step = PortStep.reject(.accountNumberMismatch)
+        _ = try await registry.ports.take(
             step,
+            onOrder: id,
             numbers: numbers,
             remarks: "See the bill",
             world.request(losing)
@@ -87,7 +87,11 @@ struct PortQueueTests {
         #expect(try await list(.attention, gaining).map(\.task) == [.correct])
         #expect(try await list(.open, losing).isEmpty)
         let corrected = try PortDetails(accountNumber: "4712")
-        let again = try await registry.ports.move(of: number, .resubmit, details: corrected, world.request(gaining))
+        let again = try await registry.ports.take(
+            .resubmit(corrected),
+            onPortOf: number,
+            world.request(gaining)
+        )
         #expect(again.record.port?.details == (try PortDetails(name: "Jane Doe", accountNumber: "4712")))
         #expect(try await list(.attention, gaining).isEmpty)
         let rejected = try await step(number, .reject(.notAuthorised), losing)
@@ -102,8 +106,44 @@ struct PortQueueTests {
         #expect(events.map(\.author) == [gaining.actor, nil, gaining.actor, nil, gaining.actor])
     }
 
-    private func dismiss(_ subject: PortEntry.Subject, _ caller: Caller) async throws -> UInt64 {
-        try await registry.portQueue.dismiss(subject, world.request(caller))
+    @Test(
+        "A queue that is too long to sort still lists each port once",
+        arguments: [PortQueueQuery.View.open, .closed, .all]
+    )
+    func overflow(view: PortQueueQuery.View) async throws {
+        var limits = RegistryFixture.limits
+        limits.examinedRows = 2
+        let small = try await CustomerWorld(RegistryFixture(limits: limits))
+        let (registry, numbers) = (small.fixture.registry, try await small.allocate(13, to: small.acme))
+        let (gaining, losing) = (small.fixture.telnyxCaller, small.fixture.verizonCaller)
+        for number in numbers[..<9] {
+            _ = try await registry.ports.request(of: number, to: nil, pin: nil, small.request(gaining))
+        }
+        for number in numbers[..<6] {
+            let step: PortStep = number < numbers[3] ? .reject(.notAuthorised) : .approve(dueAt: .epoch)
+            _ = try await registry.ports.take(step, onPortOf: number, small.request(losing))
+        }
+        let order = try await small.order(Array(numbers[9...]))
+        _ = try await registry.ports.take(
+            .reject(.notAuthorised),
+            onOrder: order,
+            numbers: [numbers[9]],
+            small.request(losing)
+        )
+        for (caller, open) in [(gaining, 7), (losing, 4), (small.fixture.administrator, 4)] {
+            var (found, cursor): ([PortEntry.Subject], PortQueueCursor?) = ([], nil)
+            repeat {
+                let page = try await registry.portQueue.page(.init(view: view, limit: 3), from: cursor, caller: caller)
+                #expect(page.isComplete)
+                found += page.entries.map(\.subject)
+                cursor = page.next.flatMap { PortQueueCursor($0.description) }
+            } while cursor != nil
+            #expect(Set(found).count == found.count && found.count == (view == .open ? open : view == .closed ? 6 : 10))
+        }
+    }
+
+    private func dismiss(_ subject: PortAddress, _ caller: Caller) async throws -> UInt64 {
+        try await registry.portOrders.steps.take(.dismiss, at: subject, world.request(caller)).version
     }
 
     @Test("An order's failed numbers ask for attention until corrections or a dismissal cover them")
@@ -178,7 +218,7 @@ struct PortQueueTests {
         try await reject([numbers[0]], in: id)
         try await world.approve(id)
         let later = world.fixture.clock.now.adding(days: 15)
-        _ = try await registry.portOrders.change(id, .move(to: later), world.request(gaining))
+        _ = try await registry.ports.take(.move(to: later), onOrder: id, world.request(gaining))
         world.fixture.clock.advance(days: 16)
         for _ in 0..<2 { await registry.portOrders.workOnce() }
         let entry = try await registry.portOrders.show(id, caller: losing)

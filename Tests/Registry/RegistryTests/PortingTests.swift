@@ -147,29 +147,24 @@ struct PortingTests {
     func inbox() async throws {
         let asked = try await port(nil, "ask")
         #expect(asked.record.portState == .requested && asked.record.ocn == RegistryFixture.verizon)
-        let inbox = try await fixture.registry.ports.list(
-            PortsQuery(side: .losing, limit: 10),
-            caller: fixture.verizonCaller
+        func listed(_ side: PortSide, _ view: PortQueueQuery.View, _ caller: Caller) async throws -> [PortEntry.Subject]
+        {
+            var query = PortQueueQuery(view: view, limit: 10)
+            query.side = side
+            return try await fixture.registry.portQueue.list(query, caller: caller).entries.map(\.subject)
+        }
+        #expect(try await listed(.losing, .open, fixture.verizonCaller) == [.number(number)])
+        #expect(try await listed(.gaining, .open, fixture.telnyxCaller) == [.number(number)])
+        #expect(try await listed(.losing, .open, fixture.telnyxCaller).isEmpty)
+        let approve = PortStep.approve(dueAt: fixture.clock.now)
+        let approved = try await fixture.registry.ports.take(
+            approve,
+            onPortOf: number,
+            request("yes", fixture.verizonCaller)
         )
-        #expect(inbox.items == [asked] && inbox.next == nil)
-        let outbox = try await fixture.registry.ports.list(
-            PortsQuery(side: .gaining, limit: 10),
-            caller: fixture.telnyxCaller
-        )
-        #expect(outbox.items == [asked])
-        let foreign = try await fixture.registry.ports.list(
-            PortsQuery(side: .losing, limit: 10),
-            caller: fixture.telnyxCaller
-        )
-        #expect(foreign.items.isEmpty)
-        let approve = MovePort.Step.approve(dueAt: fixture.clock.now)
-        let approved = try await fixture.registry.ports.move(of: number, approve, request("yes", fixture.verizonCaller))
         #expect(approved.record.ocn == RegistryFixture.telnyx)
-        let open = PortsQuery(side: .losing, limit: 10)
-        #expect(try await fixture.registry.ports.list(open, caller: fixture.verizonCaller).items.isEmpty)
-        var ended = open
-        ended.isEnded = true
-        #expect(try await fixture.registry.ports.list(ended, caller: fixture.verizonCaller).items == [approved])
+        #expect(try await listed(.losing, .open, fixture.verizonCaller).isEmpty)
+        #expect(try await listed(.losing, .closed, fixture.verizonCaller) == [.number(number)])
     }
 
     @Test("Ports are paged by deadline, each once")
@@ -188,16 +183,19 @@ struct PortingTests {
             let request = request("ask-\(index)", fixture.telnyxCaller)
             _ = try await fixture.registry.ports.request(of: number, to: nil, pin: nil, request)
         }
-        var query = PortsQuery(side: .losing, limit: 2)
-        var found: [Versioned<NumberRecord>] = []
+        var (found, cursor): ([PortEntry], PortQueueCursor?) = ([], nil)
         for _ in 0..<10 {
-            let page = try await fixture.registry.ports.list(query, caller: fixture.verizonCaller)
-            found += page.items
+            let page = try await fixture.registry.portQueue.page(
+                .init(view: .all, limit: 2),
+                from: cursor,
+                caller: fixture.verizonCaller
+            )
+            found += page.entries
             guard let next = page.next else { break }
-            query.after = PortsCursor(next.description)
+            cursor = PortQueueCursor(next.description)
         }
-        #expect(Set(found.map(\.record.number)) == Set(expected) && found.count == expected.count)
-        let deadlines = found.compactMap { $0.record.port?.nextEventAt }
+        #expect(Set(found.flatMap(\.numbers)) == Set(expected) && found.count == expected.count)
+        let deadlines = found.compactMap(\.deadline)
         #expect(deadlines == deadlines.sorted())
     }
 

@@ -207,14 +207,16 @@ struct RefereeTests {
         let scene = try await Scene()
         let (ports, number) = (scene.registry.ports, scene.number)
         _ = try await ports.request(of: number, to: verizon, pin: nil, scene.alpha)
-        #expect(await refusal { try await ports.move(of: number, .approve(dueAt: nil), scene.alpha) } == .notHolder)
-        #expect(await refusal { try await ports.move(of: number, .cancel, scene.gamma) } == .notHolder)
+        #expect(
+            await refusal { try await ports.take(.approve(dueAt: nil), onPortOf: number, scene.alpha) } == .notHolder
+        )
+        #expect(await refusal { try await ports.take(.cancel, onPortOf: number, scene.gamma) } == .notHolder)
         #expect(await refusal { try await scene.registry.numbers.release(number, scene.beta) }?.code == "port-pending")
         #expect(
             await refusal { try await scene.registry.numbers.lock(number, .subscriberPort, scene.beta) }?.code
                 == "approval-needed"
         )
-        _ = try await ports.move(of: number, .approve(dueAt: scene.cluster.fixture.clock.now), scene.beta)
+        _ = try await ports.take(.approve(dueAt: scene.cluster.fixture.clock.now), onPortOf: number, scene.beta)
         #expect(try scene.record.ocn == verizon)
     }
 
@@ -224,7 +226,7 @@ struct RefereeTests {
     )
     func reversal(course: String) async throws {
         let scene = try await Scene()
-        let (reversals, subject) = (scene.registry.portReversals, ReversalSubject.number(scene.number))
+        let (reversals, subject) = (scene.registry.portReversals, PortAddress.number(scene.number))
         _ = try await scene.registry.ports.handOver(scene.number, to: verizon, scene.beta)
         let asked = try await reversals.request(subject, cause: .other, scene.beta).record
         #expect(asked.state == .requested)

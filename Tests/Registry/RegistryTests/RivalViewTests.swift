@@ -38,16 +38,8 @@ struct RivalViewTests {
     func ports() async throws {
         _ = try await registry.ports.request(of: numbers[0], to: nil, pin: nil, telnyx)
         _ = try await registry.portOrders.place(PortOrderDraft(numbers: [numbers[1]], dueAt: nil), telnyx)
-        for (side, expected) in [(PortsQuery.Side.gaining, [false, true, false]), (.losing, [true, false, false])] {
-            let singles = try await answers {
-                try await registry.ports.list(.init(side: side, limit: 9), caller: $0)
-            }
-            let orders = try await answers {
-                try await registry.portOrders.list(.init(side: side, limit: 9), caller: $0)
-            }
-            #expect(singles.map { !$0.items.isEmpty } == expected)
-            #expect(orders.map { !$0.items.isEmpty } == expected)
-        }
+        let pages = try await answers { try await registry.portQueue.list(.init(limit: 9), caller: $0) }
+        #expect(pages.map(\.entries.count) == [2, 2, 0])
         let counts = try await answers {
             await registry.portQueue.counts(for: $0).map { $0.attention + $0.waiting + $0.scheduled }
         }
@@ -101,10 +93,10 @@ struct RivalViewTests {
             _ = try await registry.portOrders.place(PortOrderDraft(numbers: [number], dueAt: nil), telnyx)
         }
         let pages = try await answers {
-            try await registry.portOrders.list(.init(side: .gaining, limit: 1), caller: $0)
+            try await registry.portQueue.page(.init(limit: 1), from: nil, caller: $0)
         }
-        #expect(pages.map { $0.items.first?.record.gaining } == [RegistryFixture.verizon, RegistryFixture.telnyx, nil])
-        #expect(pages.map { $0.next != nil } == [false, true, false])
+        #expect(pages.map(\.entries.count) == [1, 1, 0])
+        #expect(pages.map { $0.next != nil } == [true, true, false])
     }
 
     @Test("Only the two companies of a port list its reversal")

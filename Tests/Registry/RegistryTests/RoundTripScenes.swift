@@ -159,7 +159,7 @@ struct RoundTripScenes: Sendable {
 
     func approvePorts() async throws -> Int {
         try await requestPorts()
-        return try await atOnce { try await registry.ports.move(of: $0, .approve(dueAt: nil), verizon) }
+        return try await atOnce { try await registry.ports.take(.approve(dueAt: nil), onPortOf: $0, verizon) }
     }
 
     func completePorts() async throws -> Int {
@@ -185,7 +185,7 @@ struct RoundTripScenes: Sendable {
         try await order()
         let (id, request) = (try await world.order(numbers), world.request(world.user(of: world.acme)))
         return try await fixture.roundTrips {
-            _ = try await registry.portOrders.change(id, .cancel, numbers: numbers, request)
+            _ = try await registry.ports.take(.cancel, onOrder: id, numbers: numbers, request)
         }
     }
 

@@ -159,7 +159,7 @@ struct SealedValueTests {
         for _ in 0..<2 {
             try await requestPort(PortDetails(name: "Jane Doe"))
             names.insert(try stored().port?.details.name)
-            _ = try await registry.ports.move(of: number, .reject(.notAuthorised), verizon)
+            _ = try await registry.ports.take(.reject(.notAuthorised), onPortOf: number, verizon)
             names.insert(try stored().port?.details.name)
             cluster.fixture.clock.advance(days: 1)
         }
@@ -185,7 +185,7 @@ struct SealedValueTests {
                 documentsURL: "https://" + long(492)
             )
         )
-        _ = try await registry.ports.move(of: number, .reject(.notAuthorised), remarks: long(500), verizon)
+        _ = try await registry.ports.take(.reject(.notAuthorised), onPortOf: number, remarks: long(500), verizon)
         #expect(try stored().port?.details.answer?.isSealed == true)
         #expect(try version(key).content.count <= RecordCodec.byteLimit)
     }

@@ -96,10 +96,10 @@ package final class CustomerWorld: Sendable {
     }
 
     package func approve(_ id: Identifier) async throws {
-        _ = try await fixture.registry.portOrders.change(id, .approve, request(fixture.verizonCaller))
+        _ = try await fixture.registry.ports.take(.approve(), onOrder: id, request(fixture.verizonCaller))
     }
 
-    package func portOrder(_ id: Identifier) async throws -> PortOrderRecord {
+    package func portOrder(_ id: Identifier) async throws -> PortRecord {
         try await fixture.registry.portOrders.show(id, caller: fixture.telnyxCaller).record
     }
 

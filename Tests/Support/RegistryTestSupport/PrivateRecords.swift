@@ -49,10 +49,10 @@ package struct PrivateRecords {
         for number in numbers[..<2] {
             _ = try await registry.ports.request(of: number, to: nil, pin: nil, details: details, request(rival))
         }
-        _ = try await registry.ports.amend(portOf: numbers[0], .remark(word), request(owner))
-        _ = try await registry.ports.move(
-            of: numbers[0],
+        _ = try await registry.ports.take(.remark(word), onPortOf: numbers[0], request(owner))
+        _ = try await registry.ports.take(
             .reject(.accountNumberMismatch),
+            onPortOf: numbers[0],
             remarks: word,
             request(owner)
         )
@@ -61,10 +61,10 @@ package struct PrivateRecords {
         guard let order = try await registry.portOrders.place(terms, request(rival)).order?.record.id,
             let address = WebAddress("https://hooks.example/" + word)
         else { throw FixtureError() }
-        _ = try await registry.ports.amend(order: order, .remark(word), request(rival))
-        _ = try await registry.portOrders.change(
-            order,
+        _ = try await registry.ports.take(.remark(word), onOrder: order, request(rival))
+        _ = try await registry.ports.take(
             .reject(.accountNumberMismatch),
+            onOrder: order,
             numbers: [numbers[2]],
             remarks: word,
             request(owner)

@@ -20,8 +20,8 @@ extension EventTemplate {
         case .portRequested: portRequested
         case .portPending: portPending
         case .portCompleted: portCompleted
-        case .portRejected: portOpposed("rejected")
-        case .portDisputed: portOpposed("disputed")
+        case .portRejected: portOpposed("{number}", "rejected")
+        case .portDisputed: portOpposed("{number}{others}", "disputed")
         case .portStopped: portStopped
         case .portOrderRequested: portOrderRequested
         case .portOrderApproved: portOrderApproved
@@ -239,12 +239,12 @@ extension EventTemplate {
         voice: ["This is {service}. A port to {gaining} was completed for the number", "{number}"]
     )
 
-    private static func portOpposed(_ verb: String) -> EventTemplate {
+    private static func portOpposed(_ numbers: String, _ verb: String) -> EventTemplate {
         EventTemplate(
-            subject: "Port of {number} to {gaining} was \(verb)",
-            mail: ["The request to port {number} to {gaining} was \(verb).", "Reason: {reason}"],
-            sms: "{service}: the port of {number} to {gaining} was \(verb). {reason}",
-            voice: ["This is {service}. A port to {gaining} was \(verb) for the number", "{number}"]
+            subject: "Port of \(numbers) to {gaining} was \(verb)",
+            mail: ["The request to port \(numbers) to {gaining} was \(verb).", "Reason: {reason}"],
+            sms: "{service}: the port of \(numbers) to {gaining} was \(verb). {reason}",
+            voice: ["This is {service}. A port to {gaining} was \(verb) for the number", "\(numbers)"]
         )
     }
 

@@ -149,7 +149,7 @@ public struct MessageWriter: Sendable {
             }
         case .portCompleted(let number, let gaining, let losing):
             values.merge(["number": number.description, "gaining": gaining, "losing": losing]) { $1 }
-        case .portRejected(let number, let gaining, let reason), .portDisputed(let number, let gaining, let reason):
+        case .portRejected(let number, let gaining, let reason):
             values.merge(["number": number.description, "gaining": gaining, "reason": reason]) { $1 }
         case .portOrderRequested(let numbers, let gaining, let due),
             .portOrderApproved(let numbers, let gaining, let due),
@@ -167,7 +167,8 @@ public struct MessageWriter: Sendable {
         case .portOrderCompleted(let numbers, let gaining, let losing):
             values.merge(Self.values(of: numbers)) { $1 }
             values.merge(["gaining": gaining, "losing": losing]) { $1 }
-        case .portOrderStopped(let numbers, let gaining, let reason):
+        case .portOrderStopped(let numbers, let gaining, let reason),
+            .portDisputed(let numbers, let gaining, let reason):
             values.merge(Self.values(of: numbers)) { $1 }
             values.merge(["gaining": gaining, "reason": reason]) { $1 }
         case .portReversal(let notice, let numbers, let gaining, let losing):

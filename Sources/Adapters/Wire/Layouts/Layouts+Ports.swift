@@ -24,14 +24,14 @@ extension PortProtection {
     )
 }
 
-extension PortOrderPIN {
+extension VerifiedPIN {
     static let table = FieldTable<Self>(
         Self(hash: nil, coolsUntil: .epoch),
         [Field(1, "hash", unlessEmpty: \.hash, .bytes), Field(2, "cools_until", \.coolsUntil, .time)]
     )
 }
 
-extension PortOrderRemoval {
+extension PortRemoval {
     static let table = FieldTable<Self>(
         Self(numbers: [], state: .placing, at: .epoch, by: nil),
         [

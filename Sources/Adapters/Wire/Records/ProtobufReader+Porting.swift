@@ -3,42 +3,61 @@ import Numbering
 extension ProtobufReader {
     mutating func port() throws(WireError) -> NumberPort {
         var reader = try message()
-        var fields = PortFields()
+        var (gaining, port): (OCN?, NumberPort) = (
+            nil,
+            NumberPort(
+                state: .idle,
+                gaining: .blank,
+                losing: nil,
+                hasPIN: false,
+                requestedAt: .epoch,
+                dueAt: .epoch,
+                changedAt: .epoch,
+                changedBy: nil
+            )
+        )
         while let tag = try reader.tag() {
             switch tag {
-            case .varint(1): fields.state = try reader.code("port.state")
-            case .fixed32(2): fields.gaining = try reader.ocn("port.gaining")
-            case .fixed32(3): fields.losing = try reader.ocn("port.losing")
-            case .varint(4): fields.hasPIN = try reader.flag()
-            case .varint(5): fields.requestedAt = try reader.time("port.requested_at")
-            case .varint(6): fields.respondBy = try reader.time("port.respond_by")
-            case .varint(7): fields.dueAt = try reader.time("port.due_at")
-            case .varint(8): fields.conflictUntil = try reader.time("port.conflict_until")
-            case .varint(9): fields.silence = try reader.code("port.silence")
-            case .varint(10): fields.approvedAt = try reader.time("port.approved_at")
-            case .varint(11): fields.cause = try reader.optionalCode("port.cause")
-            case .varint(12): fields.wasDisputed = try reader.flag()
-            case .varint(13): fields.changedAt = try reader.time("port.changed_at")
-            case .varint(14): fields.changedBy = try reader.optionalCode("port.changed_by")
+            case .varint(1): port.state = try reader.code("port.state")
+            case .fixed32(2): gaining = try reader.ocn("port.gaining")
+            case .fixed32(3): port.losing = try reader.ocn("port.losing")
+            case .varint(4): port.hasPIN = try reader.flag()
+            case .varint(5): port.requestedAt = try reader.time("port.requested_at")
+            case .varint(6): port.respondBy = try reader.time("port.respond_by")
+            case .varint(7): port.dueAt = try reader.time("port.due_at")
+            case .varint(8): port.conflictUntil = try reader.time("port.conflict_until")
+            case .varint(9): port.silence = try reader.code("port.silence")
+            case .varint(10): port.approvedAt = try reader.time("port.approved_at")
+            case .varint(11): port.cause = try reader.optionalCode("port.cause")
+            case .varint(12): port.wasDisputed = try reader.flag()
+            case .varint(13): port.changedAt = try reader.time("port.changed_at")
+            case .varint(14): port.changedBy = try reader.optionalCode("port.changed_by")
             case .varint(15):
                 let state: PortState = try reader.code("port.cancelled_in")
-                fields.cancelledIn = state == .idle ? nil : state
-            case .bytes(80): fields.order = try reader.identifier("port.order")
-            case .bytes(81): fields.details = try reader.portDetails()
-            case .varint(82): fields.formerCause = try reader.optionalCode("port.former_cause")
-            case .varint(83): fields.isDismissed = try reader.flag()
-            case .varint(85): fields.isSimple = try !reader.flag()
-            case .varint(84): fields.orderReschedulings = try reader.number("port.order_reschedulings")
-            case .bytes(86): fields.routing = try reader.portRouting()
-            case .varint(87): fields.didSetCallerName = try reader.flag()
-            case .varint(88): fields.proposedDueAt = try reader.time("port.proposed_due_at")
-            case .varint(89): fields.stoppableUntil = try reader.time("port.stoppable_until")
-            case .varint(90): fields.unroutedFrom = try reader.time("port.unrouted_from")
-            case .varint(91): fields.verdictBy = try reader.time("port.verdict_by")
+                port.cancelledIn = state == .idle ? nil : state
+            case .bytes(80): port.order = try reader.identifier("port.order")
+            case .bytes(81): port.details = try reader.portDetails()
+            case .varint(82): port.formerCause = try reader.optionalCode("port.former_cause")
+            case .varint(83): port.isDismissed = try reader.flag()
+            case .varint(85): port.isSimple = try !reader.flag()
+            case .varint(84): port.orderReschedulings = try reader.number("port.order_reschedulings")
+            case .bytes(86): port.routing = try reader.portRouting()
+            case .varint(87): port.didSetCallerName = try reader.flag()
+            case .varint(88): port.proposedDueAt = try reader.time("port.proposed_due_at")
+            case .varint(89): port.stoppableUntil = try reader.time("port.stoppable_until")
+            case .varint(90): port.unroutedFrom = try reader.time("port.unrouted_from")
+            case .varint(91): port.verdictBy = try reader.time("port.verdict_by")
+            case .varint(92): port.hasChosenDate = try reader.flag()
+            case .varint(93): port.coolsUntil = try reader.time("port.cools_until")
+            case .varint(94): port.resubmittedAt = try reader.time("port.resubmitted_at")
+            case .bytes(95): port.list = try reader.identifier("port.list")
             default: try reader.skip(tag)
             }
         }
-        return try fields.port()
+        guard let gaining else { throw .missing("port.gaining") }
+        guard port.state != .idle else { throw .missing("port.state") }
+        port.gaining = gaining
+        return port
     }
 
     mutating func portDetails() throws(WireError) -> PortDetails {
@@ -80,71 +99,5 @@ extension ProtobufReader {
         }
         guard let party else { throw .missing("remark.party") }
         return PortRemark(party: party, time: time, text: text)
-    }
-}
-
-/// The fields of a port that have been decoded so far.
-private struct PortFields {
-    var state = PortState.idle
-    var gaining: OCN?
-    var losing: OCN?
-    var hasPIN = false
-    var requestedAt = Timestamp.epoch
-    var respondBy: Timestamp?
-    var dueAt = Timestamp.epoch
-    var conflictUntil: Timestamp?
-    var silence = PortSilence.approves
-    var approvedAt: Timestamp?
-    var cause: PortCause?
-    var wasDisputed = false
-    var changedAt = Timestamp.epoch
-    var changedBy: PortParty?
-    var cancelledIn: PortState?
-    var order: Identifier?
-    var orderReschedulings: UInt32 = 0
-    var proposedDueAt: Timestamp?
-    var stoppableUntil: Timestamp?
-    var unroutedFrom: Timestamp?
-    var verdictBy: Timestamp?
-    var details = PortDetails.none
-    var formerCause: PortCause?
-    var isDismissed = false
-    var isSimple = true
-    var routing = PortRouting.none
-    var didSetCallerName = false
-
-    func port() throws(WireError) -> NumberPort {
-        guard let gaining else { throw .missing("port.gaining") }
-        guard state != .idle else { throw .missing("port.state") }
-        var port = NumberPort(
-            state: state,
-            gaining: gaining,
-            losing: losing,
-            hasPIN: hasPIN,
-            requestedAt: requestedAt,
-            respondBy: respondBy,
-            dueAt: dueAt,
-            conflictUntil: conflictUntil,
-            silence: silence,
-            approvedAt: approvedAt,
-            cause: cause,
-            wasDisputed: wasDisputed,
-            changedAt: changedAt,
-            changedBy: changedBy,
-            cancelledIn: cancelledIn,
-            order: order,
-            orderReschedulings: orderReschedulings,
-            details: details,
-            formerCause: formerCause
-        )
-        port.isDismissed = isDismissed
-        port.isSimple = isSimple
-        port.routing = routing
-        port.didSetCallerName = didSetCallerName
-        port.proposedDueAt = proposedDueAt
-        port.stoppableUntil = stoppableUntil
-        port.unroutedFrom = unroutedFrom
-        port.verdictBy = verdictBy
-        return port
     }
 }

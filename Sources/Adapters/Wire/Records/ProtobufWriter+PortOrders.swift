@@ -1,13 +1,13 @@
 import Numbering
 
-extension PortOrderRecord: WireRecord {
-    package static let layout = RecordLayout<Self>(name: "port_order", lastField: 34, write: { $0.write($1) }) {
+extension PortRecord: WireRecord {
+    package static let layout = RecordLayout<Self>(name: "port_order", lastField: 39, write: { $0.write($1) }) {
         try $0.portOrderRecord()
     }
 }
 
 extension ProtobufWriter {
-    mutating func write(_ record: PortOrderRecord) {
+    mutating func write(_ record: PortRecord) {
         write(record.provenance, record.requests)
         presentBytes(3, high: record.id.high, low: record.id.low)
         ocn(4, record.gaining)
@@ -15,7 +15,7 @@ extension ProtobufWriter {
         code(6, record.state)
         numbers(7, record.asked)
         numbers(8, record.agreed)
-        for removal in record.removals { message(9, removal, PortOrderRemoval.table) }
+        for removal in record.removals { message(9, removal, PortRemoval.table) }
         string(10, record.reference ?? "")
         if record.details != .none { message(11) { $0.write(record.details) } }
         string(12, record.remarks ?? "")
@@ -27,7 +27,7 @@ extension ProtobufWriter {
         varint(18, record.changedAt.millisecondsSinceEpoch)
         code(19, record.changedBy)
         flag(20, record.hasLooseEnds)
-        if let pin = record.pin { message(21, pin, PortOrderPIN.table) }
+        if let pin = record.pin { message(21, pin, VerifiedPIN.table) }
         if let original = record.corrects { presentBytes(22, high: original.high, low: original.low) }
         flag(23, record.isDismissed)
         varint(24, UInt64(record.reschedulings))
@@ -40,6 +40,11 @@ extension ProtobufWriter {
         if record.stoppableUntil != nil { time(32, record.dueAt) }
         time(33, record.unroutedFrom)
         time(34, record.verdictBy)
+        if !record.hasChosenDate { time(35, record.dueAt) }
+        code(36, record.conflictCause)
+        time(37, record.conflictUntil)
+        flag(38, record.wasDisputed)
+        if let list = record.list { presentBytes(39, high: list.high, low: list.low) }
     }
 
     /// Writes ascending numbers as a packed array of differences, so that consecutive numbers take one byte each.

@@ -29,6 +29,10 @@ extension ProtobufWriter {
         time(89, port.stoppableUntil)
         time(90, port.unroutedFrom)
         time(91, port.verdictBy)
+        flag(92, port.hasChosenDate)
+        time(93, port.coolsUntil)
+        time(94, port.resubmittedAt)
+        if let list = port.list { presentBytes(95, high: list.high, low: list.low) }
     }
 
     mutating func write(_ details: PortDetails) {

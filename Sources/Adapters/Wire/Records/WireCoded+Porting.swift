@@ -62,13 +62,14 @@ extension PortCause: WireCoded {
     }
 }
 
-extension PortOrderState: WireCoded {
+extension PortStage: WireCoded {
     var wireCode: UInt64 {
         switch self {
         case .placing: 0
         case .requested: 1
         case .approved: 2
         case .moving: 3
+        case .conflict: 8
         case .completed: 4
         case .rejected: 5
         case .cancelled: 6

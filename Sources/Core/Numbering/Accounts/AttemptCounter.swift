@@ -3,7 +3,7 @@
 /// The counter is replicated as part of the record that it protects, so trying another node does not reset the count.
 /// Every fifth consecutive failure starts a lockout, which lasts one minute the first time and doubles each later time,
 /// up to one day. During a lockout, attempts are not counted and even the correct password is rejected. Source: NIST SP
-/// 800-63B, section 5.2.2; rule K2 of `docs/concepts/PORTING.md`.
+/// 800-63B, section 5.2.2; rule K2 of `docs/reference/PORT-RULES.md`.
 package struct AttemptCounter: Hashable, Sendable {
     /// The number of failed attempts since the last successful one.
     package var failures: UInt32

@@ -58,7 +58,7 @@ package struct SubscriberContact: Hashable, Sendable {
 ///
 /// Notifications go to these contacts as well as to the number itself. A password reset code can also be sent to a
 /// contact on request. The contacts belong to the subscriber, so a port keeps them and a release removes them. The
-/// number's history shows that the contacts changed, but not their values. See `docs/concepts/PORTING.md`,
+/// number's history shows that the contacts changed, but not their values. See `docs/reference/PORT-RULES.md`,
 /// "Contacts and notices".
 package struct SubscriberContacts: Hashable, Sendable {
     package var mail: SubscriberContact? { didSet { (sealed.mail, sealed.mailVerifiedAt) = (nil, .epoch) } }

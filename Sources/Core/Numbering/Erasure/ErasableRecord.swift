@@ -108,7 +108,7 @@ extension CustomerRecord: ErasableRecord {
     }
 }
 
-extension PortOrderRecord: ErasableRecord {
+extension PortRecord: ErasableRecord {
     package mutating func eraseFields(by rule: ErasureRule) {
         guard rule.subject == .portOrder else { return }
         details = .none

@@ -4,7 +4,7 @@
 /// or an aging period expires, the number becomes available (`NumberRecord.effectiveState(at:)`), and the next write to
 /// the record stores the new state. A port changes the carrier and keeps the number's state.
 ///
-/// The table's last column cites a rule of `docs/concepts/RULES.md` or `docs/concepts/PORTING.md`, or the original
+/// The table's last column cites a rule of `docs/concepts/RULES.md` or `docs/reference/PORT-RULES.md`, or the original
 /// source.
 package enum LifeCycle {
     // swift-format-ignore

@@ -2,7 +2,7 @@
 ///
 /// Each lock belongs to one party: the subscriber, the carrier or the registry. Only the owning party or a system
 /// administrator can set or remove the lock, so an attacker who deceives the carrier cannot remove the subscriber's
-/// lock, and vice versa. See rule T3 of `docs/concepts/PORTING.md`.
+/// lock, and vice versa. See rule T3 of `docs/reference/PORT-RULES.md`.
 package struct LockNumber: Sendable {
     package var context: CommandContext
     package var number: TelephoneNumber

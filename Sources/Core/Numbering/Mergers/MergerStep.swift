@@ -140,7 +140,7 @@ package struct MergerStep: Sendable {
         case splits
     }
 
-    package func fate(of order: PortOrderRecord) -> OrderFate {
+    package func fate(of order: PortRecord) -> OrderFate {
         guard order.gaining == scope.source || order.losing == scope.source else { return .stays }
         guard order.state.isOpen else {
             // An order that has ported numbers stays as it happened, but one that has failed can still be corrected.
@@ -155,8 +155,8 @@ package struct MergerStep: Sendable {
     }
 
     /// Gives these LRNs to those of an order's numbers that have none.
-    package func pin(_ lrns: [TelephoneNumber: TelephoneNumber], in current: PortOrderRecord?) -> Decision<
-        PortOrderRecord
+    package func pin(_ lrns: [TelephoneNumber: TelephoneNumber], in current: PortRecord?) -> Decision<
+        PortRecord
     > {
         guard let current else { return .refuse(.notFound) }
         let (all, former) = (current.allNumbers, current.routing)
@@ -177,7 +177,7 @@ package struct MergerStep: Sendable {
         return .write(order)
     }
 
-    package func move(_ current: PortOrderRecord?) -> Decision<PortOrderRecord> {
+    package func move(_ current: PortRecord?) -> Decision<PortRecord> {
         guard let current else { return .refuse(.notFound) }
         var order = current.settled(at: context.now)
         switch fate(of: order) {
@@ -193,7 +193,7 @@ package struct MergerStep: Sendable {
             let time = max(context.now, order.updatedAt)
             let numbers = order.numbers.filter(scope.covers)
             // Numbers that leave for an obstacle cause no notices.
-            let obstacle = PortOrderRemoval.mergerObstacle
+            let obstacle = PortRemoval.mergerObstacle
             order.remove(numbers, as: .cancelled, obstacle: obstacle, at: time, by: .registry)
         }
         order.provenance = provenance(after: current.provenance)

@@ -36,7 +36,7 @@ package enum NotificationEvent: Hashable, Sendable {
     /// A port was rejected. `reason` explains why in a complete sentence.
     case portRejected(number: TelephoneNumber, gaining: String, reason: String)
     /// The losing carrier put a port in conflict. The event has a rejection's name, as it had in earlier releases.
-    case portDisputed(number: TelephoneNumber, gaining: String, reason: String)
+    case portDisputed(OrderedNumbers, gaining: String, reason: String)
     case portStopped(number: TelephoneNumber, gaining: String)
     /// A carrier placed a port order. `due` is the due date in the numbers' local time.
     case portOrderRequested(OrderedNumbers, gaining: String, due: String)

@@ -81,18 +81,21 @@ extension NumberRecord {
         let gaining = company(port.gaining)
         switch (port.state, provenance.operation) {
         case (.requested, .requestPort), (.requested, .resubmitPort), (.requested, .restorePort):
-            let deadline = port.respondBy ?? port.dueAt
+            let deadline = port.deadline ?? port.dueAt
             return notice(.portRequested(number: number, gaining: gaining, deadline: deadline), Self.portAudience)
         case (.cooling, .requestPort), (.cooling, .restorePort), (.approved, .approvePort), (.approved, .restorePort),
             (.approved, .resubmitPort):
             return notice(.portPending(number: number, gaining: gaining, completes: port.dueAt), Self.portAudience)
         case (.rejected, .rejectPort), (.conflict, .disputePort):
             let reason = (port.cause ?? .general).sentence
-            let event = port.state == .conflict ? NotificationEvent.portDisputed : NotificationEvent.portRejected
+            let event: NotificationEvent =
+                port.state == .conflict
+                ? .portDisputed(.init(first: number, count: 1, order: id), gaining: gaining, reason: reason)
+                : .portRejected(number: number, gaining: gaining, reason: reason)
             let audience: [NumberNotice.Audience] = Self.portAudience.filter {
                 $0 != .losingCarrier || port.changedBy == nil
             }
-            return notice(event(number, gaining, reason), audience)
+            return notice(event, audience)
         case (.cancelled, .cancelPort), (.cancelled, .lockNumber):
             // If an earlier version canceled the port, adding a lock must not report the cancellation again.
             guard port.changedAt == provenance.time else { return nil }

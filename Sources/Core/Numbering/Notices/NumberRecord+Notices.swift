@@ -13,8 +13,9 @@ extension NumberRecord {
         if provenance.isResealed { return false }
         if reportsCompletedPort { return true }
         switch provenance.operation {
-        case .requestPort, .approvePort, .rejectPort, .cancelPort: return port?.order == nil
-        case .setPIN, .clearPIN, .restorePort, .resubmitPort, .disputePort: return true
+        case .requestPort, .approvePort, .rejectPort, .cancelPort, .resubmitPort, .disputePort:
+            return port?.order == nil
+        case .setPIN, .clearPIN, .restorePort: return true
         case .lockNumber: return stateUntil == nil && state != .available
         case .unlockNumber: return !liftsHold
         case .setCustomerPIN: return hasSubscriber

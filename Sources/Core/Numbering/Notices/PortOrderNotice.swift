@@ -16,6 +16,7 @@ package struct PortOrderNotice: Hashable, Sendable {
         case corrected
         /// The numbers will not be ported. `reason` is a full sentence.
         case stopped(reason: String)
+        case disputed(reason: String)
         case completed
     }
 
@@ -35,7 +36,7 @@ package struct PortOrderNotice: Hashable, Sendable {
     package var isForOwners: Bool {
         switch kind {
         case .dateProposed, .dateKept, .remark, .corrected: false
-        case .requested, .approved, .moved, .stopped, .completed: true
+        case .requested, .approved, .moved, .stopped, .disputed, .completed: true
         }
     }
 }
@@ -62,10 +63,10 @@ package struct OrderedNumbers: Hashable, Sendable {
     }
 }
 
-extension PortOrderRecord {
+extension PortRecord {
     /// Returns the notifications caused by the change from the previous version, `former`, to this one. The result
     /// depends only on the arguments, so every node creates the same messages with the same IDs.
-    package func notices(after former: PortOrderRecord) -> [PortOrderNotice] {
+    package func notices(after former: PortRecord) -> [PortOrderNotice] {
         var notices: [PortOrderNotice] = []
         func others(_ party: PortParty?) -> [OCN] { PortOrderNotice.carriers(gaining, losing, except: party) }
         func add(_ kind: PortOrderNotice.Kind, _ numbers: [TelephoneNumber], _ carriers: [OCN], _ cause: String) {
@@ -90,7 +91,8 @@ extension PortOrderRecord {
         // An order can return to an earlier due date, which is a new event.
         let schedule = " \(dueAt.millisecondsSinceEpoch)" + (reschedulings > 0 ? " \(reschedulings)" : "")
         // The notice of the completion follows *Port now* within a minute.
-        if dueAt != former.dueAt, former.state != .placing, !isPortNow(after: former) {
+        let isResumed: Bool = former.state == .conflict && state != .conflict
+        if dueAt != former.dueAt && former.state != .placing && !isPortNow(after: former) || isResumed {
             add(.moved, numbers, others(changedBy), schedule)
         }
         switch amendment(after: former) {
@@ -111,6 +113,8 @@ extension PortOrderRecord {
             // Like removals, approvals of some numbers are grouped by hour.
             let hour = updatedAt.millisecondsSinceEpoch / 3_600_000
             add(.approved, agreed.subtracting(former.agreed), [gaining], schedule + " partly \(hour)")
+        case (.requested, .conflict), (.approved, .conflict):
+            add(.disputed(reason: (conflictCause ?? .general).sentence), numbers, others(changedBy), schedule)
         case (.moving, .completed): add(.completed, numbers, [losing, gaining], "")
         default: break
         }
@@ -174,13 +178,14 @@ extension PortOrderNotice.Kind {
         case .moved: .portOrderMoved(numbers, gaining: gaining, due: due)
         case .dateProposed: .portOrderDateProposed(numbers, gaining: gaining, due: due)
         case .dateKept: .portOrderDateKept(numbers, gaining: gaining, due: due)
+        case .disputed(let reason): .portDisputed(numbers, gaining: gaining, reason: reason)
         case .stopped(let reason): .portOrderStopped(numbers, gaining: gaining, reason: reason)
         case .completed: .portOrderCompleted(numbers, gaining: gaining, losing: losing)
         }
     }
 }
 
-extension PortOrderRemoval {
+extension PortRemoval {
     /// Why the numbers will not be ported, as a sentence for notifications.
     fileprivate var sentence: String {
         if let cause {

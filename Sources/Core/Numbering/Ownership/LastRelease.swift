@@ -45,7 +45,7 @@ package struct LastRelease: Sendable {
     }
 
     /// Returns what a reclaim brings back, as the releasing carrier held it. `order` is the `boundOrder` of `former`.
-    package func restorable(order: PortOrderRecord?, isErased: Bool) -> NumberRecord? {
+    package func restorable(order: PortRecord?, isErased: Bool) -> NumberRecord? {
         guard var record = former?.record.asHeld(by: holders.first?.ocn, order: order) else { return nil }
         (record.arrivalLRN, record.port) = (record.portInLRN, nil)
         return isErased ? record.publicFacts : record

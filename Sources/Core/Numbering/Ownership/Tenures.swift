@@ -61,6 +61,12 @@ package struct Tenures: Sendable {
         erasedThrough = Set(erasures.filter { $0.subject == .formerSubscribers }.map(\.through))
     }
 
+    /// The versions in which a carrier held the number, up to the last port that took it from that carrier.
+    package func versions(beforePortsFrom carrier: OCN) -> [ClosedRange<UInt64>] {
+        let end: UInt64 = ports.last { $0.id.losing == carrier }?.version ?? 0
+        return spans.filter { $0.carrier == carrier && $0.versions.upperBound < end }.map(\.versions)
+    }
+
     // MARK: - Reading the history
 
     /// Reads the next version of the record. Versions can be missing.

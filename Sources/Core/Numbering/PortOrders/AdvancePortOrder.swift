@@ -25,7 +25,7 @@ package struct AdvancePortOrder: Sendable {
     }
 
     /// Decides the outcome from the current record and its version.
-    package func decide(current: PortOrderRecord?, version: UInt64) -> Decision<PortOrderRecord> {
+    package func decide(current: PortRecord?, version: UInt64) -> Decision<PortRecord> {
         context.decideOnExisting(.completePort, current, orElse: .notFound) { current in
             var order = current.settled(at: context.now)
             let time = max(context.now, order.updatedAt)
@@ -55,7 +55,7 @@ package struct AdvancePortOrder: Sendable {
         }
     }
 
-    private func ask(_ order: inout PortOrderRecord, without unbound: [String: [TelephoneNumber]], at time: Timestamp) {
+    private func ask(_ order: inout PortRecord, without unbound: [String: [TelephoneNumber]], at time: Timestamp) {
         guard order.state == .placing else {
             return
         }
@@ -71,7 +71,7 @@ package struct AdvancePortOrder: Sendable {
         }
     }
 
-    private func tidy(_ order: inout PortOrderRecord, at time: Timestamp) {
+    private func tidy(_ order: inout PortRecord, at time: Timestamp) {
         guard order.state != .moving || order.dueAt <= context.now else {
             return
         }

@@ -4,7 +4,7 @@
 /// effect. The command is not added to the record's list of recent requests.
 package struct BindNumber: Sendable {
     package var context: CommandContext
-    package var order: PortOrderRecord
+    package var order: PortRecord
     /// The gaining carrier's record in the OCN table, or `nil` if it has none.
     package var gainingRecord: OCNRecord?
     package var policy: PortingPolicy
@@ -14,7 +14,7 @@ package struct BindNumber: Sendable {
 
     package init(
         context: CommandContext,
-        order: PortOrderRecord,
+        order: PortRecord,
         gainingRecord: OCNRecord?,
         policy: PortingPolicy
     ) {
@@ -87,9 +87,9 @@ package struct BindNumber: Sendable {
 package struct SettleNumber: Sendable {
     package var context: CommandContext
     /// The order, from a quorum read.
-    package var order: PortOrderRecord
+    package var order: PortRecord
 
-    package init(context: CommandContext, order: PortOrderRecord) {
+    package init(context: CommandContext, order: PortRecord) {
         self.context = context
         self.order = order
     }
@@ -116,12 +116,14 @@ package struct SettleNumber: Sendable {
     /// Returns the operation that the history, the change feed and webhooks show for a step.
     private static func operation(from former: PortState, to state: PortState) -> Operation {
         switch state {
+        case .conflict where former != .conflict: .disputePort
+        case .requested where former == .conflict: .resubmitPort
         case .approved where former != .approved: .approvePort
         // The order was rescheduled, which is also a `requestPort` in the order's own record.
-        case .requested, .approved: .requestPort
+        case .requested, .approved, .conflict: .requestPort
         case .rejected: .rejectPort
         case .cancelled: .cancelPort
-        case .completed, .expired, .idle, .cooling, .conflict: .completePort
+        case .completed, .expired, .idle, .cooling: .completePort
         }
     }
 }

@@ -9,7 +9,7 @@ extension NumberRecord {
 
     /// Returns the record with the order's effects up to `now` applied. A number that is not bound to the order is
     /// unchanged.
-    package func settled(at now: Timestamp, under order: PortOrderRecord) -> NumberRecord {
+    package func settled(at now: Timestamp, under order: PortRecord) -> NumberRecord {
         guard boundOrder == order.id else {
             return self
         }
@@ -38,11 +38,14 @@ extension NumberRecord {
     /// is a version of the number. Nothing is decided from the copy, because the order stays authoritative.
     ///
     /// `order` may be stale. If the port already shows a later step, the record is unchanged.
-    package func following(_ order: PortOrderRecord) -> NumberRecord {
+    package func following(_ order: PortRecord) -> NumberRecord {
         guard boundOrder == order.id, var port, order.reschedulings >= port.orderReschedulings else {
             return self
         }
-        if order.agreed.isSortedAndContains(number) {
+        if order.state == .conflict, order.fate(of: number) == .waits {
+            if port.state != .conflict { port.move(to: .conflict, at: order.changedAt, by: order.changedBy) }
+            (port.cause, port.conflictUntil, port.wasDisputed) = (order.conflictCause, order.conflictUntil, true)
+        } else if order.agreed.isSortedAndContains(number) {
             if port.state != .approved {
                 // The order notes when its last number was approved, but not an approval of only some numbers.
                 let isPartial = order.state == .requested
@@ -52,8 +55,8 @@ extension NumberRecord {
             }
         } else if !order.asked.isSortedAndContains(number) {
             return self
-        } else if port.state == .approved {
-            // Only an earlier due date at a node up to 0.5.0 withdraws an approval.
+        } else if port.state != .requested {
+            // A dispute has ended, or an earlier due date at a node up to 0.5.0 has withdrawn the approval.
             guard order.reschedulings > port.orderReschedulings else { return self }
             port.move(to: .requested, at: order.changedAt, by: .gaining)
             port.approvedAt = nil
@@ -72,7 +75,7 @@ extension NumberRecord {
 
     /// Returns the record with the order's progress, routing and CSR details. The result is only for display and must
     /// never be stored, because only the order stores the routing and the details.
-    package func showing(_ order: PortOrderRecord) -> NumberRecord {
+    package func showing(_ order: PortRecord) -> NumberRecord {
         guard boundOrder == order.id else {
             return self
         }
@@ -83,7 +86,7 @@ extension NumberRecord {
 
     /// Completes a pending port to `carrier`. The version that ported a number away from that carrier can be the first
     /// to store its port-in, so that no version shows the number as the carrier held it. `order` is `boundOrder`.
-    package func asHeld(by carrier: OCN?, order: PortOrderRecord?) -> NumberRecord {
+    package func asHeld(by carrier: OCN?, order: PortRecord?) -> NumberRecord {
         var record = order.map(withTerms) ?? self
         guard let port = record.port, port.isOpen, port.gaining == carrier else { return self }
         record.completePort(at: port.dueAt, by: nil)
@@ -91,7 +94,7 @@ extension NumberRecord {
     }
 
     /// Copies the order's carriers and routing. A merger may have changed a carrier in only one of the two records so far.
-    private func withTerms(of order: PortOrderRecord) -> NumberRecord {
+    private func withTerms(of order: PortRecord) -> NumberRecord {
         var record = self
         record.port?.gaining = order.gaining
         record.port?.losing = order.losing
@@ -108,7 +111,7 @@ extension NumberRecord {
         _ current: NumberRecord?,
         _ version: UInt64,
         at now: Timestamp,
-        under order: PortOrderRecord?,
+        under order: PortRecord?,
         by command: (NumberRecord?, UInt64) -> Decision<NumberRecord>
     ) -> Decision<NumberRecord> {
         guard let current, let id = current.boundOrder else {

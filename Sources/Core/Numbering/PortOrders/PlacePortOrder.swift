@@ -24,10 +24,11 @@ package struct PlacePortOrder: Sendable {
     /// The routing that `routing` is applied to, which comes from the order that this order corrects.
     package var inheritedRouting = PortOrderRouting.none
     /// The verified PIN, or `nil` if the order needs the losing carrier's approval.
-    package var pin: PortOrderPIN?
+    package var pin: VerifiedPIN?
     /// Whether the order is for all numbers that the PIN covers, instead of a list of numbers that the caller provided.
     package var isWholePIN = false
     package var hasIdleNumbers = false
+    package var list: Identifier?
     /// Whether the registry chose the due date, which is then no part of the request.
     package var isDueAtEarliest = false
     package var policy: PortingPolicy
@@ -63,7 +64,7 @@ package struct PlacePortOrder: Sendable {
     }
 
     /// Decides the outcome from the order's current record and version (`nil` and 0 if it has no record).
-    package func decide(current: PortOrderRecord?, version: UInt64) -> Decision<PortOrderRecord> {
+    package func decide(current: PortRecord?, version: UInt64) -> Decision<PortRecord> {
         context.decideOnce(.requestPort, digest, in: current, version: version) { () throws(Refusal) in
             try refuse(refusal(at: context.now))
             try refuse(routing.refusal(for: context.caller, gaining: gaining, contains: numbers.isSortedAndContains))
@@ -71,19 +72,19 @@ package struct PlacePortOrder: Sendable {
                 throw .exists
             }
             let provenance = context.provenance(of: .requestPort, after: nil)
-            var order = PortOrderRecord(
+            var order = PortRecord(
                 id: id,
                 gaining: gaining,
                 losing: losing,
                 numbers: numbers,
                 details: details,
                 placedAt: provenance.time,
-                respondBy: calendar.end(ofBusinessDays: policy.responseDays, after: provenance.time),
+                respondBy: policy.deadlines(isSimple: false, calendar, from: provenance.time).respondBy,
                 dueAt: dueAt,
                 silence: policy.silence,
                 provenance: provenance
             )
-            order.hasIdleNumbers = hasIdleNumbers
+            (order.hasIdleNumbers, order.hasChosenDate, order.list) = (hasIdleNumbers, !isDueAtEarliest, list)
             order.silence = policy.silence(of: order, calendar)
             order.changedBy = context.party(.gaining)
             order.reference = reference
@@ -118,11 +119,11 @@ package struct PlacePortOrder: Sendable {
         }
         // The list can be empty for an order that covers all of a PIN's numbers, because those numbers are known only
         // after the PIN is verified.
-        guard ((isWholePIN ? 0 : 1)...PortOrderRecord.maximumCount).contains(numbers.count) else {
-            let rule = "must be 1 to \(PortOrderRecord.maximumCount) numbers"
+        guard ((isWholePIN ? 0 : 1)...PortRecord.maximumCount).contains(numbers.count) else {
+            let rule = "must be 1 to \(PortRecord.maximumCount) numbers"
             return .invalid("numbers", "\(numbers.count)", rule)
         }
-        return PortOrderRecord.refusal(ofTime: dueAt, at: now)
+        return PortRecord.refusal(ofTime: dueAt, at: now)
     }
 
     /// The first due date that needs nobody's favor. `pinned` are the numbers that a verified PIN covers.
@@ -158,7 +159,7 @@ package struct PlacePortOrder: Sendable {
     }
 }
 
-extension PortOrderRecord {
+extension PortRecord {
     /// Returns the reason that `dueAt` is not a valid due date for an order, or `nil` if it is valid.
     static func refusal(ofTime dueAt: Timestamp, at now: Timestamp) -> Refusal? {
         guard dueAt > now.adding(milliseconds: cutoff) else {
@@ -169,18 +170,5 @@ extension PortOrderRecord {
             return .invalid("dueAt", dueAt.description, rule)
         }
         return nil
-    }
-}
-
-extension PortingPolicy {
-    /// Returns what happens if the losing carrier does not respond. An expedited order, which is due sooner than the
-    /// required interval, is never auto-approved.
-    func silence(of order: PortOrderRecord, _ calendar: BusinessCalendar) -> PortSilence {
-        // A due date at any time on the last business day of the standard porting interval satisfies that interval.
-        let earliest = calendar.end(ofBusinessDays: otherDays, after: order.placedAt).adding(days: -1)
-        // A correction moves the response deadline, until which the order can still get an earlier date. The owners
-        // must have time to stop the port after they hear of that date.
-        let hasNoTime = order.details.corrections > 0 && endOfHold(from: order.respondBy) > order.closesAt
-        return order.dueAt >= earliest && !order.hasIdleNumbers && !hasNoTime ? silence : .refuses
     }
 }

@@ -160,7 +160,7 @@ extension PortOrderRouting {
     }
 }
 
-extension PortOrderRecord {
+extension PortRecord {
     /// The numbers that are or were in the order, in ascending order.
     package var allNumbers: [TelephoneNumber] { numbers.merged(with: .sortedOnce(removals.flatMap(\.numbers))) }
 

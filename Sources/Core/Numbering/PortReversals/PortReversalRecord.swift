@@ -1,7 +1,7 @@
 /// The reversal of a mistaken port, for one number or for a whole port order.
 ///
 /// The record holds the carriers' agreement. It has no free text and nothing from the numbers' records, so both carriers
-/// can see all of it. See `docs/concepts/PORTING.md`, "Reversing a port".
+/// can see all of it. See `docs/reference/PORT-RULES.md`, "Reversing a port".
 public struct PortReversalRecord: RegistryRecord {
     @nonexhaustive(warn)
     public enum State: String, CaseIterable, Sendable {
@@ -98,23 +98,9 @@ public struct PortReversalRecord: RegistryRecord {
     package func isRequested(by caller: Caller) -> Bool { caller.sides(with: requester, against: respondent) }
 
     /// What the reversal was requested for.
-    package var subject: ReversalSubject? {
-        if isWholeOrder { return port.order.map(ReversalSubject.order) }
-        return (numbers.first ?? skipped.values.first?.first).map(ReversalSubject.number)
-    }
-}
-
-/// What a reversal is requested for.
-package enum ReversalSubject: Hashable, Sendable, CustomStringConvertible {
-    /// The number's latest port, which may have been part of an order.
-    case number(TelephoneNumber)
-    case order(Identifier)
-
-    package var description: String {
-        switch self {
-        case .number(let number): number.description
-        case .order(let id): id.uuid
-        }
+    package var subject: PortAddress? {
+        if isWholeOrder { return port.order.map(PortAddress.order) }
+        return (numbers.first ?? skipped.values.first?.first).map(PortAddress.number)
     }
 }
 
@@ -144,7 +130,7 @@ package struct CompletedPort: Hashable, Sendable {
     }
 
     /// Returns `nil` unless the order's numbers have been ported.
-    package init?(_ order: PortOrderRecord, at now: Timestamp) {
+    package init?(_ order: PortRecord, at now: Timestamp) {
         guard order.state == .completed || order.state == .moving && order.dueAt <= now else { return nil }
         self.init(gaining: order.gaining, losing: order.losing, order: order.id, portedAt: order.dueAt)
     }

@@ -2,7 +2,7 @@
 package struct RequestReversal: Sendable {
     package var context: CommandContext
     package var id: Identifier
-    package var subject: ReversalSubject
+    package var subject: PortAddress
     package var cause: PortReversalRecord.Cause
     package var port: CompletedPort
     package var policy: PortingPolicy
@@ -13,7 +13,7 @@ package struct RequestReversal: Sendable {
     package init(
         context: CommandContext,
         id: Identifier,
-        subject: ReversalSubject,
+        subject: PortAddress,
         cause: PortReversalRecord.Cause,
         port: CompletedPort,
         policy: PortingPolicy
@@ -38,7 +38,7 @@ package struct RequestReversal: Sendable {
             var record = PortReversalRecord(
                 id: id,
                 port: port,
-                isWholeOrder: subject == port.order.map(ReversalSubject.order),
+                isWholeOrder: subject == port.order.map(PortAddress.order),
                 cause: cause,
                 state: party == .registry ? .approved : .requested,
                 numbers: numbers,

@@ -1,5 +1,5 @@
 /// Counts wrong PINs in the gaining carrier's record, and starts its lockout at the limit. See rule K2 of
-/// `docs/concepts/PORTING.md`.
+/// `docs/reference/PORT-RULES.md`.
 ///
 /// This command is not a client request, so it is not added to the record's list of recent requests. It needs a request
 /// ID of its own. If it is retried after another change to the record, it counts twice, which errs on the safe side.

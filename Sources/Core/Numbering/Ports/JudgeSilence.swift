@@ -15,49 +15,27 @@ package struct JudgeSilence: Sendable {
 
     package init(context: CommandContext, step: Step) { (self.context, self.step) = (context, step) }
 
-    package func decide(number current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
+    package func decide<Home: PortHome>(current: Home?, version: UInt64) -> Decision<Home> {
         context.decideOnExisting(.completePort, current, orElse: .notFound) { current in
-            var (record, operation): (NumberRecord, Operation) = (current, .completePort)
-            let time: Timestamp = context.time(after: current)
-            guard current.settled(at: time) == current, let port = current.port, port.state == .requested,
-                port.order == nil, let respondBy = port.respondBy, applies(to: port.details)
-            else { return .repeated(current) }
-            switch step {
-            case .wait(let end): record.port?.verdictBy = end
-            case .decide(let rejected, _) where rejected.isEmpty:
-                guard respondBy <= time else { return .repeated(current) }
-                record.port?.verdictBy = time
-                record = record.settled(at: time)
-            case .decide:
-                record.port?.move(to: .rejected, at: time, by: nil)
-                record.port?.cause = .accountNumberMismatch
-                operation = .rejectPort
-            }
-            record.provenance = context.provenance(of: operation, after: current.provenance, isAttempt: isUnseen)
-            return .write(record)
-        }
-    }
-
-    package func decide(order current: PortOrderRecord?, version: UInt64) -> Decision<PortOrderRecord> {
-        context.decideOnExisting(.completePort, current, orElse: .notFound) { current in
-            var order: PortOrderRecord = current
             let time: Timestamp = max(context.now, current.updatedAt)
-            guard current.settled(at: time) == current, order.state == .requested,
-                applies(to: order.details)
+            guard current.settled(at: time) == current, current.numberRecord?.boundOrder == nil,
+                let former = current.asPort(at: time), former.state == .requested, applies(to: former.details)
             else { return .repeated(current) }
+            var (home, port): (Home, PortRecord) = (current, former)
             switch step {
-            case .wait(let end): order.verdictBy = end
+            case .wait(let end): port.verdictBy = end
             case .decide(let rejected, _):
-                let numbers: [TelephoneNumber] = rejected.intersection(order.asked)
+                let numbers: [TelephoneNumber] = rejected.intersection(port.asked)
                 if !numbers.isEmpty {
-                    order.remove(numbers, as: .rejected, cause: .accountNumberMismatch, at: time, by: nil)
+                    port.remove(numbers, as: .rejected, cause: .accountNumberMismatch, at: time, by: nil)
                 }
-                if order.respondBy <= time { order.verdictBy = time }
-                order = order.settled(at: time)
+                if port.respondBy <= time { port.verdictBy = time }
             }
-            guard order != current else { return .repeated(current) }
-            order.provenance = context.provenance(of: .completePort, after: current.provenance, isAttempt: isUnseen)
-            return .write(order)
+            guard port != former else { return .repeated(current) }
+            home.store(port.settled(at: time), at: time, after: nil, by: nil)
+            let operation: Operation = port.state == .rejected ? .rejectPort : .completePort
+            home.provenance = context.provenance(of: operation, after: current.provenance, isAttempt: isUnseen)
+            return .write(home)
         }
     }
 

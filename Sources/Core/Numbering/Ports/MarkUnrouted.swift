@@ -8,27 +8,17 @@ package struct MarkUnrouted: Sendable {
 
     package init(context: CommandContext, isUnrouted: Bool) { (self.context, self.isUnrouted) = (context, isUnrouted) }
 
-    package func decide(number current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
-        marking(current, settled: current?.settled(at: context.now)) {
-            let mark: Timestamp? = isUnrouted ? $0.port?.dueAt : nil
-            $0.port?.unroutedFrom = mark
-        }
-    }
-
-    package func decide(order current: PortOrderRecord?, version: UInt64) -> Decision<PortOrderRecord> {
-        marking(current, settled: current?.settled(at: context.now)) { $0.unroutedFrom = isUnrouted ? $0.dueAt : nil }
-    }
-
     /// A client sees nothing of the mark, so its version must not fail `If-Match`, or store a step of the port.
-    private func marking<Record: RegistryRecord>(_ current: Record?, settled: Record?, _ mark: (inout Record) -> Void)
-        -> Decision<Record>
-    {
+    package func decide<Home: PortHome>(current: Home?, version: UInt64) -> Decision<Home> {
         context.decideOnExisting(.completePort, current, orElse: .notFound) { current in
-            var record: Record = current
-            mark(&record)
-            guard record != current, settled == current else { return .repeated(current) }
-            record.provenance = context.provenance(of: .completePort, after: current.provenance, isAttempt: true)
-            return .write(record)
+            guard current.settled(at: context.now) == current, var port = current.asPort(at: context.now),
+                port.unroutedFrom != (isUnrouted ? port.dueAt : nil)
+            else { return .repeated(current) }
+            var home: Home = current
+            port.unroutedFrom = isUnrouted ? port.dueAt : nil
+            home.store(port, at: context.now, after: nil, by: nil)
+            home.provenance = context.provenance(of: .completePort, after: current.provenance, isAttempt: true)
+            return .write(home)
         }
     }
 }

@@ -1,4 +1,4 @@
-/// A number's pending port to another carrier, or its most recent port.
+/// What a number's record stores of its pending or most recent port. The rules work on `PortRecord`.
 ///
 /// All of a port's deadlines are stored as absolute times, so time-driven changes (`NumberRecord.settled(at:)`) depend
 /// only on the record.
@@ -25,6 +25,12 @@ package struct NumberPort: Hashable, Sendable {
     package var unroutedFrom: Timestamp?
     /// See `JudgeSilence`.
     package var verdictBy: Timestamp?
+    /// See `PortRecord`.
+    package var hasChosenDate: Bool = false
+    package var list: Identifier?
+    /// The end of a PIN's hold period.
+    package var coolsUntil: Timestamp?
+    package var resubmittedAt: Timestamp?
     /// When an unresolved conflict expires and ends the port.
     package var conflictUntil: Timestamp?
     /// What happens if the losing carrier does not respond.
@@ -51,7 +57,7 @@ package struct NumberPort: Hashable, Sendable {
     package var details: PortDetails
     /// Why the losing carrier rejected the port before it was resubmitted, or `nil` if the port was never rejected.
     package var formerCause: PortCause?
-    /// Whether the gaining carrier decided not to correct the failed port (`DismissPort`).
+    /// Whether the gaining carrier decided not to correct the failed port .
     package var isDismissed = false
     /// Whether the port was requested as a simple port, which decides its due date when it is resubmitted.
     package var isSimple = true
@@ -111,7 +117,9 @@ package struct NumberPort: Hashable, Sendable {
     package var nextEventAt: Timestamp? { deadline.map { state == .requested ? silenceAt ?? $0 : $0 } }
 
     /// When silence takes effect, which is after `respondBy` while the losing carrier's nodes owe a verdict.
-    package var silenceAt: Timestamp? { respondBy.map { max($0, silence == .approves ? verdictBy ?? $0 : $0) } }
+    package var silenceAt: Timestamp? {
+        respondBy.map { silence == .approves && $0 <= dueAt ? max($0, verdictBy ?? $0) : min($0, dueAt) }
+    }
 
     /// The next deadline that the carriers are told of. A port that is part of a port order has none.
     package var deadline: Timestamp? {
@@ -119,7 +127,7 @@ package struct NumberPort: Hashable, Sendable {
             return nil
         }
         return switch state {
-        case .requested: respondBy
+        case .requested: respondBy.map { min($0, dueAt) }
         case .cooling, .approved: dueAt
         case .conflict: conflictUntil
         case .idle, .completed, .rejected, .cancelled, .expired: nil
@@ -127,7 +135,7 @@ package struct NumberPort: Hashable, Sendable {
     }
 
     /// When it becomes too late to accept the proposed date.
-    package var proposalLapsesAt: Timestamp? { proposedDueAt?.adding(milliseconds: -PortOrderRecord.cutoff) }
+    package var proposalLapsesAt: Timestamp? { proposedDueAt?.adding(milliseconds: -PortRecord.cutoff) }
 
     /// The date that awaits the losing carrier's answer. Unlike an order, a single port gets no new version when that lapses.
     package func proposal(at now: Timestamp) -> Timestamp? { now < proposalLapsesAt ?? .epoch ? proposedDueAt : nil }
@@ -150,7 +158,7 @@ package struct NumberPort: Hashable, Sendable {
     }
 }
 
-/// The state of a port. `PortLifeCycle` defines the transitions.
+/// The state of a port. `ChangePort` defines the steps.
 @nonexhaustive(warn)
 public enum PortState: String, CaseIterable, Sendable {
     /// There is no port.

@@ -1,4 +1,4 @@
-/// Ports of numbers that are not recorded as in service: rule T6 of `docs/concepts/PORTING.md`.
+/// Ports of numbers that are not recorded as in service: rule T6 of `docs/reference/PORT-RULES.md`.
 ///
 /// The number stays aging or reserved until its port completes, so its calls go where they went, and a port that fails
 /// leaves it to expire.

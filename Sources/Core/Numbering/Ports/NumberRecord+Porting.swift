@@ -36,31 +36,10 @@ extension NumberRecord {
     /// Every command calls this idempotent method first, so it does not matter which node processes a deadline first.
     package func settled(at now: Timestamp) -> NumberRecord {
         var record = self
-        while let port = record.port, let time = port.nextEventAt, time <= now {
-            record.settleNext(port, at: time)
+        while let time = record.port?.nextEventAt, time <= now, let port = record.asPort(at: time) {
+            record.store(port.settled(at: time), at: time, after: nil, by: nil)
         }
         return record
-    }
-
-    private mutating func settleNext(_ port: NumberPort, at time: Timestamp) {
-        switch port.state {
-        case .cooling where time >= port.unroutedFrom ?? .latest, .approved where time >= port.unroutedFrom ?? .latest:
-            self.port?.move(to: .expired, at: time, by: nil)
-        case .cooling, .approved:
-            guard Self.portableStates.contains(state) || isIdle, !locks.contains(.registryPort) else {
-                self.port?.move(to: .cancelled, at: time, by: .registry)
-                return
-            }
-            completePort(at: time, by: nil)
-        case .requested where port.silence == .approves:
-            self.port?.move(to: .approved, at: time, by: nil)
-            self.port?.approvedAt = time
-            if time != port.respondBy { self.port?.dueAt = max(port.dueAt, time) }
-        case .requested, .conflict:
-            self.port?.move(to: .expired, at: time, by: nil)
-        case .idle, .completed, .rejected, .cancelled, .expired:
-            self.port = nil
-        }
     }
 
     /// Moves the number to the gaining carrier of its port, with the port's routing. An intermediate number becomes

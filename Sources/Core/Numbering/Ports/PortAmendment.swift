@@ -1,4 +1,4 @@
-/// What an `AmendPort` did to a pending port, as two versions show it.
+/// What a remark, a correction or a new date did to a pending port, as two versions show it.
 package enum PortAmendment: Hashable, Sendable {
     case remark(by: PortParty)
     case corrected
@@ -16,7 +16,7 @@ extension PortDetails {
 }
 
 extension NumberRecord {
-    /// Whether an `AmendPort` wrote this version, and did not complete the port.
+    /// Whether this version is such a step, and did not complete the port.
     package var amendsPort: Bool {
         guard provenance.operation == .requestPort, !provenance.isResealed, let port else { return false }
         return port.order == nil && (port.isOpen || port.state == .rejected) && port.requestedAt < provenance.time
@@ -25,17 +25,18 @@ extension NumberRecord {
     /// Returns `nil` unless this version has amended the single port of the previous one.
     package func portAmendment(after former: NumberRecord?) -> PortAmendment? {
         guard amendsPort, let port, let old = former?.port, old.requestedAt == port.requestedAt else { return nil }
-        if let amendment = port.details.amendment(after: old.details) { return amendment }
+        let amendment: PortAmendment? = port.details.amendment(after: old.details)
+        if amendment == .corrected { return amendment }
         if port.dueAt != old.dueAt { return .rescheduled }
-        guard port.proposedDueAt != old.proposedDueAt else { return nil }
+        guard port.proposedDueAt != old.proposedDueAt else { return amendment }
         return port.proposedDueAt == nil ? .dateKept : .dateProposed
     }
 }
 
-extension PortOrderRecord {
+extension PortRecord {
     /// Returns the remark or correction that this version adds to the previous one.
-    package func amendment(after former: PortOrderRecord) -> PortAmendment? { details.amendment(after: former.details) }
+    package func amendment(after former: PortRecord) -> PortAmendment? { details.amendment(after: former.details) }
 
     /// Whether this version is the gaining carrier's *Port now*. No other step changes the date and closes the order.
-    package func isPortNow(after former: PortOrderRecord) -> Bool { state == .moving && dueAt != former.dueAt }
+    package func isPortNow(after former: PortRecord) -> Bool { state == .moving && dueAt != former.dueAt }
 }

@@ -90,6 +90,20 @@ package struct PortDetails: Hashable, Sendable {
         self = details
     }
 
+    /// Corrects the details of a port that awaits its answer, and returns whether anything has changed.
+    mutating func count(correction given: PortDetails) throws(Refusal) -> Bool {
+        let former: PortDetails = self
+        correct(with: given)
+        guard self != former else { return false }
+        guard corrections < Self.correctionLimit else {
+            let rule: String =
+                "can't be corrected more than \(Self.correctionLimit) times; cancel the port and request it again"
+            throw .invalid("details", "", rule)
+        }
+        corrections += 1
+        return true
+    }
+
     /// The details without the conversation and the count of corrections.
     package var withoutConversation: PortDetails {
         var details = self

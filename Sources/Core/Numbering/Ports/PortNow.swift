@@ -27,41 +27,32 @@ extension NumberPort {
     /// When *Port now* becomes possible, or `nil` if that is no earlier than the port happens anyway.
     package var portNowFrom: Timestamp? {
         guard isOpen, state != .conflict, let stoppableUntil else { return nil }
-        return stoppableUntil < dueAt.adding(milliseconds: -PortOrderRecord.cutoff) ? stoppableUntil : nil
+        return stoppableUntil < dueAt.adding(milliseconds: -PortRecord.cutoff) ? stoppableUntil : nil
+    }
+}
+
+extension PortRecord {
+    /// When *Port now* becomes possible, or `nil` if the order closes before that.
+    package var portNowFrom: Timestamp? {
+        guard state.isOpen, state != .moving, state != .conflict, let stoppableUntil else { return nil }
+        return stoppableUntil < dueAt.adding(milliseconds: -Self.cutoff) ? stoppableUntil : nil
     }
 
     /// Follows a step from `former`. An owner who was told that the port had failed gets a whole hold period again.
     mutating func updateStoppableUntil(
-        after former: NumberPort,
+        after former: PortRecord,
         _ policy: PortingPolicy,
         _ calendar: BusinessCalendar,
         at time: Timestamp
     ) {
-        guard isOpen, state != .conflict, let until = stoppableUntil else { return }
-        let told = former.isOpen && former.state != .conflict ? (former.dueAt, until) : nil
-        stoppableUntil = policy.stoppableUntil(dueAt, replacing: told, calendar, at: time)
-    }
-}
-
-extension PortOrderRecord {
-    /// When *Port now* becomes possible, or `nil` if the order closes before that.
-    package var portNowFrom: Timestamp? {
-        guard state.isOpen, state != .moving, let stoppableUntil else { return nil }
-        return stoppableUntil < closesAt ? stoppableUntil : nil
-    }
-
-    /// Follows a change of the due date.
-    mutating func updateStoppableUntil(
-        formerlyDue: Timestamp,
-        _ policy: PortingPolicy,
-        _ calendar: BusinessCalendar,
-        at time: Timestamp
-    ) {
-        stoppableUntil = stoppableUntil.map {
-            max(
-                policy.stoppableUntil(dueAt, replacing: (formerlyDue, $0), calendar, at: time),
-                pin?.coolsUntil ?? .epoch
-            )
+        let wasRunning: Bool = former.state.isOpen && former.state != .conflict
+        guard state.isOpen, state != .conflict, let until = stoppableUntil, !wasRunning || dueAt != former.dueAt else {
+            return
         }
+        let told = wasRunning ? (former.dueAt, until) : nil
+        stoppableUntil = max(
+            policy.stoppableUntil(dueAt, replacing: told, calendar, at: time),
+            pin?.coolsUntil ?? .epoch
+        )
     }
 }

@@ -41,7 +41,7 @@ package struct PortProtection: Hashable, Sendable {
 /// a lockout.
 ///
 /// The count is part of the OCN's record, so switching nodes does not reset it. See rule K2 of
-/// `docs/concepts/PORTING.md`.
+/// `docs/reference/PORT-RULES.md`.
 package struct PortAttempts: Hashable, Sendable {
     /// The number of wrong PINs in the current one-hour window.
     package var failures: UInt32

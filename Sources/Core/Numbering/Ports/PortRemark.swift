@@ -27,3 +27,18 @@ extension PortingPolicy {
         state.isOpen || state == .rejected && time < change.adding(days: resubmissionDays)
     }
 }
+
+extension PortDetails {
+    mutating func add(_ remark: PortRemark) throws(Refusal) {
+        let own: [PortRemark] = conversation.filter { $0.party == remark.party }
+        guard own.count < PortRemark.limit else {
+            let rule: String =
+                "can't be added, because you have made \(PortRemark.limit) remarks; contact the other port desk"
+            throw .invalid("text", "", rule)
+        }
+        guard own.reduce(remark.text.utf8.count, { $0 + $1.text.utf8.count }) <= PortRemark.byteLimit else {
+            throw .field(PortRemark.noRoom)
+        }
+        conversation.append(remark)
+    }
+}

@@ -2,7 +2,7 @@
 /// without an update in the middle of the night.
 ///
 /// Source: the NPAC, where the new provider gives the LRN when it creates the subscription version. See
-/// `docs/concepts/PORTING.md`, "Routing".
+/// `docs/reference/PORT-RULES.md`, "Routing".
 package struct PortRouting: Hashable, Sendable {
     /// The number's own LRN, or `nil` for the gaining carrier's default.
     package var routingNumber: TelephoneNumber?

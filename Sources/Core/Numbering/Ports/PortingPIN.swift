@@ -2,7 +2,7 @@
 ///
 /// Every carrier's node stores the number's record, so the PIN is stored as a slow salted hash. A node operator could
 /// still brute-force a short PIN, which is why the porting policy controls whether short PINs are allowed. Source:
-/// rules K1 to K3 of `docs/concepts/PORTING.md`; RFC 9154, sections 4 and 5.
+/// rules K1 to K3 of `docs/reference/PORT-RULES.md`; RFC 9154, sections 4 and 5.
 public struct PortingPIN: Hashable, Sendable {
     /// How the PIN was created.
     @nonexhaustive(warn)

@@ -1,6 +1,6 @@
 /// The registry's porting policy, which must be the same on all nodes. Durations are in milliseconds unless noted.
 ///
-/// Source: rules K1 to K3 and T1 to T4 of `docs/concepts/PORTING.md`.
+/// Source: rules K1 to K3 and T1 to T4 of `docs/reference/PORT-RULES.md`.
 package struct PortingPolicy: Hashable, Sendable {
     /// How many days a PIN is valid, from 1 to 30.
     package var pinDays = 7
@@ -28,9 +28,8 @@ package struct PortingPolicy: Hashable, Sendable {
     package var conflictWait: Int64 = 21_600_000
     /// The number of days after which an unresolved conflict ends the port.
     package var conflictDays = 30
-    /// How long after a port is canceled the cancellation can be undone, in milliseconds.
-    package var restoreWindow: Int64 = 86_400_000
-    /// The number of days during which a rejected or expired port can be resubmitted.
+
+    /// The number of days during which a port that did not take place can be resubmitted.
     package var resubmissionDays = 30
     /// The number of days during which a completed port can be reversed. 0 turns reversals off.
     package var reversalDays = 7

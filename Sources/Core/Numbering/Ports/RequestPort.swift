@@ -7,7 +7,7 @@
 ///
 /// After a wrong PIN, a retry with the same request ID gets the same result even if it has a different PIN, so a client
 /// cannot try many PINs as one request. A wrong PIN is recorded and reported the same way whether or not the number has
-/// a PIN. Source: RFC 9154; rules K1 to K3, T1, T3 and T5 of `docs/concepts/PORTING.md`.
+/// a PIN. Source: RFC 9154; rules K1 to K3, T1, T3 and T5 of `docs/reference/PORT-RULES.md`.
 package struct RequestPort: Sendable {
     /// The result of comparing the submitted PIN.
     package struct Proof: Hashable, Sendable {
@@ -40,6 +40,7 @@ package struct RequestPort: Sendable {
     package var routing = PortRouting.Changes.none
     /// The record to start from if nobody has the number.
     package var unregistered: NumberRecord?
+    package var list: Identifier?
 
     package init(
         context: CommandContext,
@@ -155,10 +156,12 @@ package struct RequestPort: Sendable {
         )
         record.begin(requested, gainingRecord: gainingRecord, plan: calendar.plan)
         record.port?.routing = routing.applied(to: .none)
+        record.port?.list = list
         if cooling <= 0 {
             record.completePort(at: time, by: context.party(.gaining))
         } else {
             record.port?.stoppableUntil = requested.dueAt
+            record.port?.coolsUntil = requested.dueAt
         }
         return record
     }
@@ -167,47 +170,24 @@ package struct RequestPort: Sendable {
     private func requested(_ current: NumberRecord) -> NumberRecord {
         var record = current
         let time = context.time(after: record)
-        let requested = NumberPort(
+        let (respondBy, dueAt) = policy.deadlines(isSimple: isSimple, calendar, from: time)
+        var requested = NumberPort(
             state: .requested,
             gaining: gaining,
             losing: record.ocn,
             hasPIN: false,
             requestedAt: time,
-            dueAt: time,
+            respondBy: respondBy,
+            dueAt: dueAt,
+            // An idle number has no subscriber who could be told, and who could stop the port.
+            silence: current.isIdle ? .refuses : policy.silence,
             changedAt: time,
             changedBy: context.party(.gaining),
             details: details
         )
+        (requested.isSimple, requested.routing, requested.list) = (isSimple, routing.applied(to: .none), list)
+        requested.stoppableUntil = policy.stoppableUntil(dueAt, replacing: nil, calendar, at: time)
         record.begin(requested, gainingRecord: gainingRecord, plan: calendar.plan)
-        record.port?.isSimple = isSimple
-        record.port?.routing = routing.applied(to: .none)
-        record.port?.setDeadlines(policy, calendar, isIdle: current.isIdle, at: time)
-        if let dueAt = record.port?.dueAt {
-            record.port?.stoppableUntil = policy.stoppableUntil(dueAt, replacing: nil, calendar, at: time)
-        }
         return record
-    }
-}
-
-extension NumberPort {
-    /// Sets the deadlines of a request that the losing carrier must answer, counted from `time`.
-    mutating func setDeadlines(_ policy: PortingPolicy, _ calendar: BusinessCalendar, isIdle: Bool, at time: Timestamp)
-    {
-        // An idle number has no subscriber who could be told, and who could stop the port.
-        silence = isIdle ? .refuses : policy.silence
-        let standard = deadlines(policy, calendar, from: time)
-        (respondBy, dueAt) = (standard.respondBy, standard.dueAt)
-        approvedAt = nil
-    }
-
-    /// The response deadline and the due date of a request that arrives at `time`.
-    func deadlines(_ policy: PortingPolicy, _ calendar: BusinessCalendar, from time: Timestamp) -> (
-        respondBy: Timestamp, dueAt: Timestamp
-    ) {
-        let days = isSimple ? policy.simpleDays : policy.otherDays
-        return (
-            calendar.end(ofBusinessDays: min(policy.responseDays, days), after: time),
-            calendar.end(ofBusinessDays: days, after: time)
-        )
     }
 }

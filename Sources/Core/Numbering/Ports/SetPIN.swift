@@ -1,7 +1,7 @@
 /// Stores a porting PIN in a number's record, replacing any earlier one.
 ///
 /// The PIN is generated or validated, and hashed, before the command runs. See rules K1 to K3 of
-/// `docs/concepts/PORTING.md`.
+/// `docs/reference/PORT-RULES.md`.
 package struct SetPIN: Sendable {
     package var context: CommandContext
     package var number: TelephoneNumber

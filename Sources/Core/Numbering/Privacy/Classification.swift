@@ -59,17 +59,18 @@ extension CarrierCertificate: ClassifiedRecord {
     package func stake(of caller: Caller) -> Stake { Stake(of: caller, in: ocn) }
 }
 
-extension PortOrderRecord: ClassifiedRecord {
+extension PortRecord: ClassifiedRecord {
     package static let open = PropertyClass(
         .portParties,
         [
             "id", "gaining", "losing", "state", "asked", "agreed", "removals", "placedAt", "respondBy", "dueAt",
             "proposedDueAt", "verdictBy", "silence", "hasIdleNumbers", "changedAt", "changedBy", "corrects",
-            "isDismissed", "routing", "stoppableUntil", "unroutedFrom",
+            "isDismissed", "routing", "stoppableUntil", "unroutedFrom", "hasChosenDate", "isSimple", "isInNumber",
+            "conflictCause", "conflictUntil", "wasDisputed", "list",
         ]
     )
     package static let narrower = [
-        NarrowerProperties<PortOrderRecord>(
+        NarrowerProperties<PortRecord>(
             PropertyClass(NumberPort.detailsAccess, ["details", "reference", "remarks", "answer"])
         ) {
             $0.details = .none
@@ -77,12 +78,12 @@ extension PortOrderRecord: ClassifiedRecord {
             $0.remarks = nil
             $0.answer = nil
         },
-        NarrowerProperties<PortOrderRecord>(
+        NarrowerProperties<PortRecord>(
             PropertyClass(PortRouting.privateAccess, ["routing.reachability", "routing.cnam"])
         ) {
             $0.routing.updateValues { ($0.reachability, $0.cnam) = ([], nil) }
         },
-        NarrowerProperties<PortOrderRecord>(PropertyClass(NumberProperty.customer.access, ["routing.customer"])) {
+        NarrowerProperties<PortRecord>(PropertyClass(NumberProperty.customer.access, ["routing.customer"])) {
             $0.routing.updateValues { $0.customer = nil }
         },
     ]
@@ -98,7 +99,7 @@ extension PortOrderRecord: ClassifiedRecord {
     ///   - caller: A subscriber or a customer's user.
     ///   - owned: The caller's numbers, in ascending order.
     /// - Returns: A copy of the order that is only for output and must never be stored.
-    package func visible(to caller: Caller, owning owned: [TelephoneNumber]) -> PortOrderRecord {
+    package func visible(to caller: Caller, owning owned: [TelephoneNumber]) -> PortRecord {
         var order = visible(to: caller)
         order.routing = PortOrderRouting(common: order.routing.common, numbers: owned, own: order.routing.own)
         order.asked = asked.intersection(owned)

@@ -48,8 +48,8 @@ extension PortDetails {
     }
 }
 
-extension PortOrderRecord {
-    package var readable: PortOrderRecord {
+extension PortRecord {
+    package var readable: PortRecord {
         var order = self
         (order.details, order.reference) = (details.readable, reference?.unlessSealed)
         (order.remarks, order.answer) = (remarks?.unlessSealed, answer?.unlessSealed)

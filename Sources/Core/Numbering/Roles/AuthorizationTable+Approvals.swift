@@ -54,7 +54,7 @@ extension AuthorizationTable {
             return .alone
         case let next as NumberRecord:
             return clearance(ofNumber: (current as? NumberRecord)?.settled(at: next.updatedAt), next, boundary)
-        case let next as PortOrderRecord where crosses:
+        case let next as PortRecord where crosses:
             return boundary.takesSide(in: operation, gaining: next.gaining, losing: next.losing) ? .alone : .refused
         case let next as PortReversalRecord where crosses && operation == .reversePort:
             return next.answeredBy != .registry ? .alone : next.state == .approved ? .vote : .refused
@@ -123,7 +123,7 @@ extension CompanyBoundary {
         case let hook as HookRecord: carriers = [hook.ocn]
         case let provider as IdentityProviderRecord: carriers = [provider.ocn]
         case let catalog as FieldCatalog where catalog.ocn != nil: carriers = [catalog.ocn]
-        case let order as PortOrderRecord: carriers = [order.gaining, order.losing]
+        case let order as PortRecord: carriers = [order.gaining, order.losing]
         case let reversal as PortReversalRecord: carriers = [reversal.port.gaining, reversal.port.losing]
         case let merger as MergerRecord: carriers = [merger.scope.source, merger.scope.target]
         default: return true

@@ -41,7 +41,7 @@ package struct RouteProfile: Hashable, Sendable {
 
     /// Derives the profile from a number's record, applying the pending port's future deadlines to predict the route
     /// after the port. `order` is the port order that the number is bound to, if any.
-    package init(_ record: NumberRecord, order: PortOrderRecord?) {
+    package init(_ record: NumberRecord, order: PortRecord?) {
         destination = Destination(record)
         guard record.port?.isOpen ?? false else {
             port = nil

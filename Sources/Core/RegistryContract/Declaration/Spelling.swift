@@ -2,7 +2,7 @@
 package enum Spelling {
     /// The American spellings by the released ones. `SpellingTests` fails if a request has one that is not listed.
     package static let american: [String: String] = [
-        "authorisedOn": "authorizedOn", "rateCentre": "rateCenter", "cancelled": "canceled",
+        "authorisedOn": "authorizedOn", "rateCentre": "rateCenter",
         "not-authorised": "not-authorized", "/v1/reports/utilisation": "/v1/reports/utilization",
     ]
 

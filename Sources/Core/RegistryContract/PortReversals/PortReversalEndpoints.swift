@@ -21,8 +21,8 @@ public struct PortReversalEndpoints: EndpointGroup {
         scope: .needs(.listPorts)
     )
     public let approve = step("approve", "Approve the other carrier's request, which reverses the port")
-    public let decline = step("decline", "Decline the other carrier's request to reverse a port")
-    public let withdraw = step("withdraw", "Withdraw your request to reverse a port")
+    public let reject = step("reject", "Reject the other carrier's request to reverse a port")
+    public let cancel = step("cancel", "Cancel your request to reverse a port")
 
     private static let problems: [ProblemCode] = [
         .notAssigned, .notHolder, .state, .taken, .portLock, .portPending, .portState, .portTooLate, .ocnInactive,

@@ -23,6 +23,7 @@ extension API {
     public struct PortDueDate: RequestBody {
         public static let shape = Shape(Self())
         public let dueAt = Member("dueAt", .time)
+        public let selection = PortSelection()
     }
 }
 

@@ -5,18 +5,18 @@ extension API {
         public static let shape = Shape(Self())
         public let ocn = Member.gainingCarrier
         public let numbers = Member(
-            "numbers", optional: .list(.text, minimum: 1, limit: PortOrderRecord.maximumCount),
+            "numbers", optional: .list(.text, minimum: 1, limit: PortRecord.maximumCount),
             "Numbers and ranges of any carriers. Without them, all numbers that pin covers.")
         public let pin = Member("pin", optional: .pin, "The PIN for all numbers that have none in pins.")
-        public let pins = Member("pins", optional: .list(.object(NumberPIN.self), limit: PortBatch.maximumCount))
+        public let pins = Member("pins", optional: .list(.object(NumberPIN.self), limit: PortInRequest.maximumGroups))
         public let dueAt = Member("dueAt", optional: .time, "Defaults to the earliest date for each group.")
         public let simple = PortRequest().simple
         public let details = ServiceRecordDraft()
         public let accounts = Member(
-            "accounts", optional: .list(.object(LosingAccount.self), limit: PortBatch.maximumCount),
+            "accounts", optional: .list(.object(LosingAccount.self), limit: PortInRequest.maximumGroups),
             "The account number at each losing carrier. accountNumber goes only to the first one that has to approve.")
         public let numberDetails = Member(
-            "numberDetails", optional: .list(.object(NumberDetails.self), limit: PortOrderRecord.maximumCount),
+            "numberDetails", optional: .list(.object(NumberDetails.self), limit: PortRecord.maximumCount),
             "The account and due date of some numbers, which override the request's. Each account and date is a group.")
         public let routing = Member.portRouting
         public let numberRouting = Member.numberRouting
@@ -24,12 +24,15 @@ extension API {
             "addCustomer", .boolean, default: false, "Add the customer that routing names, unless you have it.")
         public let customerReference = Member(
             "customerReference", optional: .text, "With addCustomer, your own account number for the customer.")
-        public let remarks = PortOrderRequest().remarks
-        public let reference = PortOrderRequest().reference
+        public let remarks = PortSelection().remarks
+        public let reference = Member("reference", optional: .line(atMost: referenceLength))
         public let dryRun = Member(
             "dryRun", .boolean, default: false, "Only say what would happen. The wrong PIN of an order still counts.")
         public let leaveOut = Member(
             "leaveOut", .boolean, default: false, "Omit numbers that are not portable, instead of placing nothing.")
+
+        package static let referenceLength: Int = 64
+        static let maximumGroups: Int = 100
     }
 
     public struct NumberPIN: RequestBody {

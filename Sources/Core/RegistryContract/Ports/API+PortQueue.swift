@@ -18,7 +18,7 @@ extension API {
         public let side = Member(
             "side", optional: .choice(PortSide.self), "gaining lists only port-ins, and losing only port-outs."
         )
-        public let ocn = PortFilter().ocn
+        public let ocn = Member("ocn", optional: .ocn, "Filter by carrier. Defaults to your own.")
         public let cursor = Member.cursor
         public let limit = Member.limit()
     }
@@ -29,7 +29,7 @@ extension API {
         public let next = Member.next
         public let isComplete = Member(
             "isComplete", .boolean,
-            "False if there are too many ports, so that the list has only the most urgent and the most recent."
+            "False if the queue has grown too long to sort since your first page. Start again from there."
         )
         public let asOf = Member.asOf
     }
@@ -60,6 +60,7 @@ extension API {
         public let gaining = Member("gaining", .ocn)
         public let losing = Member("losing", nullable: .ocn)
         public let state = Member("state", .openChoice(PortState.self))
+        public let reversed = PortStatus().reversed
         public let task = Member("task", nullableChoice: Task.self, "What you have to do, or null.")
         public let deadline = Member("deadline", nullable: .time, "When the task is due, or else the port's next step.")
         public let deadlineLocal = Member.localTime("deadlineLocal")

@@ -11,26 +11,6 @@ extension API {
         case gaining, losing
     }
 
-    /// The filters that the lists of ports and port orders share.
-    public struct PortFilter: RequestQuery {
-        public static let shape = Shape(Self())
-        public let side = Member(
-            "side", .choice(PortSide.self), default: .gaining, "gaining lists port-ins, and losing lists port-outs."
-        )
-        public let ocn = Member("ocn", optional: .ocn, "Filter by carrier. Defaults to your own.")
-        public let ended = Member(
-            "ended", .boolean, default: false, "List those that ended, newest first, instead of open ones by deadline."
-        )
-    }
-
-    public struct PortQuery: RequestQuery {
-        public static let shape = Shape(Self())
-        public let filter = PortFilter()
-        public let state = Member("state", optional: .choice(PortState.self), "Filter by port state.")
-        public let cursor = Member.cursor
-        public let limit = Member.limit()
-    }
-
     /// The customer service record (CSR) details and the LOA date, which the losing carrier validates.
     public struct ServiceRecordDraft: RequestBody {
         public static let shape = Shape(Self())
@@ -53,52 +33,41 @@ extension API {
         public let routing = Member.portRouting
     }
 
-    /// A request for several independent ports.
-    public struct PortBatch: RequestBody {
-        public static let shape = Shape(Self(), named: "PortOrder")
-        /// The maximum count of numbers per request.
-        public static let maximumCount = 100
-        public let ocn = Member.gainingCarrier
-        public let simple = Member.simplePort
-        public let ports = Member("ports", .list(.object(PortBatchItem.self), minimum: 1, limit: maximumCount))
-    }
-
-    /// An invalid number or PIN fails only its own port, but one that is too long fails the whole request.
-    public struct PortBatchItem: RequestBody {
-        public static let shape = Shape(Self())
-        public let number = Member("number", .numberInput)
-        public let pin = Member("pin", optional: .text(0...PINText.maximumBytes))
-        public let routing = Member.portRouting
-    }
-
     public struct HandOver: RequestBody {
         public static let shape = Shape(Self())
         public let ocn = Member("ocn", .ocn, "The gaining carrier.")
         public let routing = Member.portRouting
     }
 
+    /// The members that every answer to a port accepts.
+    public struct PortSelection: RequestBody {
+        public static let shape = Shape(Self())
+        public let remarks = Member("remarks", optional: .line(atMost: PortDetails.remarksLength))
+        public let numbers = Member(
+            "numbers", optional: .list(.text, limit: PortRecord.maximumCount), "The numbers to act on. Defaults to all."
+        )
+    }
+
     public struct PortApproval: RequestBody {
         public static let shape = Shape(Self())
         public let dueAt = Member(
-            "dueAt", optional: .time, "The new due date. It cannot be later than the current one.")
+            "dueAt", optional: .time, "An earlier due date, unless the gaining carrier has chosen the current one.")
+        public let selection = PortSelection()
     }
 
-    public struct PortRejection: RequestBody {
+    public struct PortObjection: RequestBody {
         public static let shape = Shape(Self())
-        public let cause = Member.cause(where: \.permitsRejection)
-        public let remarks = Member("remarks", optional: .line(atMost: PortDetails.remarksLength))
-    }
-
-    public struct PortDispute: RequestBody {
-        public static let shape = Shape(Self())
-        public let cause = Member.cause(where: \.permitsConflict)
-        public let remarks = Member("remarks", optional: .line(atMost: PortDetails.remarksLength))
+        public let cause = Member.cause { $0.permitsRejection || $0.permitsConflict }
+        public let selection = PortSelection()
     }
 
     public struct PortResubmission: RequestBody {
         public static let shape = Shape(Self())
         public let details = ServiceRecordDraft()
-        public let routing = Member.portRouting
+        public let dueAt = Member(
+            "dueAt", optional: .time, "Defaults to the earliest date, or to the former one if that is later.")
+        public let routing = PortRoutings()
+        public let selection = PortSelection()
     }
 }
 

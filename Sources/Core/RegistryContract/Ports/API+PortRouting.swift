@@ -14,12 +14,19 @@ extension API {
     public struct NumberRoutingDraft: RequestBody {
         public static let shape = Shape(Self())
         public let numbers = Member(
-            "numbers", .list(.text, minimum: 1, limit: PortOrderRecord.maximumCount), "Numbers and ranges."
+            "numbers", .list(.text, minimum: 1, limit: PortRecord.maximumCount), "Numbers and ranges."
         )
         public let fields = PortRoutingDraft()
     }
 
-    public struct PortOrderRoutingDraft: RequestBody {
+    /// The fields of the whole port can also stand outside `routing`.
+    public struct PortRerouting: RequestBody {
+        public static let shape = Shape(Self())
+        public let fields = PortRoutingDraft()
+        public let routings = PortRoutings()
+    }
+
+    public struct PortRoutings: RequestBody {
         public static let shape = Shape(Self())
         public let routing = Member.portRouting
         public let numberRouting = Member.numberRouting
@@ -46,7 +53,7 @@ extension Member where Value == Model<API.PortRoutingDraft>? {
 
 extension Member where Value == [Model<API.NumberRoutingDraft>]? {
     static let numberRouting = Member(
-        "numberRouting", optional: .list(.object(API.NumberRoutingDraft.self), limit: PortOrderRecord.maximumCount),
+        "numberRouting", optional: .list(.object(API.NumberRoutingDraft.self), limit: PortRecord.maximumCount),
         refusesNull: true, "Values for some of the numbers, which override those in routing."
     )
 }
@@ -54,6 +61,6 @@ extension Member where Value == [Model<API.NumberRoutingDraft>]? {
 extension Member where Value == Bool {
     static let replaceRouting = Member(
         "replaceRouting", .boolean, default: false,
-        "Discard all earlier routing first: the order's own, or that of the order that it corrects."
+        "Discard all of the port's earlier routing first."
     )
 }

@@ -57,23 +57,75 @@ extension API {
         public let documentsURL = Member("documentsURL", nullable: .text, "A link to the LOA and a recent bill.")
     }
 
+    /// The response of every step, at both addresses. Only `state` is always there, because a number may have no port that
+    /// the caller can see.
     public struct PortStatus: ResponseBody {
         public static let shape = Shape(Self())
-        public let state = Member("state", .openChoice(PortSummary.self))
-        public let completesAt = Member("completes_at", nullable: .time)
+        public let id = Member("id", nullable: .text, "Null for a port of one number that has no ID.")
+        public let status = Member(
+            "status", optionalChoice: PortState.self, "The port's state, which is the same at both addresses.")
+        public let state = Member(
+            "state", .word(among: ["none", "pending", "ended"] + PortStage.allCases.map(\.rawValue)),
+            "At a number's address: none, pending, completed or ended. At an ID: the status, or placing or moving.")
+        public let gaining = Member("gaining", optional: .ocn)
+        public let losing = Member("losing", nullable: .ocn)
+        public let dueAt = Member("dueAt", optional: .time)
         public let dueAtLocal = Member.localTime("dueAtLocal")
+        public let completesAt = Member("completes_at", nullable: .time, "The due date, while the port is pending.")
+        public let proposedDueAt = Port().proposedDueAt
+        public let portNowFrom = Port().portNowFrom
+        public let hasPIN = Member("hasPIN", optional: .boolean)
+        public let respondBy = Member("respondBy", nullable: .time)
         public let respondByLocal = Member.localTime("respondByLocal")
+        public let silence = Member("silence", nullableChoice: PortSilence.self)
+        public let cause = Member("cause", optionalChoice: PortCause.self, "Why the port is in conflict.")
+        public let conflictUntil = Member("conflictUntil", optional: .time, "When a port in conflict expires.")
+        public let reference = Member("reference", nullable: .text)
+        public let details = ServiceRecord()
+        public let routing = Member(
+            "routing", optional: .object(PlannedRouting.self), "What the numbers get at the instant of the port."
+        )
+        public let remarks = Member("remarks", nullable: .text)
+        public let answer = Member("answer", nullable: .text)
+        public let corrects = Member("corrects", nullable: .text, "The ID of the port that this one resubmits.")
+        public let placedAt = Member("placedAt", optional: .time)
+        public let changedAt = Member("changedAt", optional: .time)
+        public let changedBy = Member("changedBy", nullableChoice: PortParty.self)
+        public let counts = Member("counts", optional: .object(PortOrderCounts.self))
+        public let reversed = Member(
+            "reversed", optional: .boolean, "True if all numbers were ported and then reversed.")
         public let verdict = Member.verdict
         public let verdictDetail = Member.verdictDetail
         public let conversation = Member.conversation
         public let otherDesk = Member.otherDesk
-        public let number = Member("number", .object(Number.self))
+        public let numbers = Member(
+            "numbers", optional: .list(.object(PortOrderNumber.self)), "At a number's address, only that number.")
+        public let number = Member("number", optional: .object(Number.self), "The number's record, at its address.")
         public let warnings = Member.warnings
     }
 
-    /// A one-word summary of a port's state, for the requester.
-    @nonexhaustive(warn)
-    public enum PortSummary: String, CaseIterable, Sendable {
+    public struct PortOrderCounts: ResponseBody {
+        public static let shape = Shape(Self())
+        public let numbers = Member("numbers", .count)
+        public let unanswered = Member("unanswered", .count)
+        public let takenOut = Member("takenOut", .count)
+    }
+
+    public struct PortOrderNumber: ResponseBody {
+        public static let shape = Shape(Self())
+        public let number = Member("number", .text)
+        public let state = Member("state", .text, "The state of the number's port, or obstructed if it has none.")
+        public let cause = Member("cause", nullableChoice: PortCause.self)
+        public let obstacles = Member("obstacles", .list(.object(PortObstacle.self)))
+        public let verdict = Member.verdict
+        public let routing = Member(
+            "routing", optional: .object(PlannedRouting.self), "The number's own values, which override the port's."
+        )
+        public let reversed = Member("reversed", optional: .boolean, "True if the number was ported and then reversed.")
+    }
+
+    /// The `state` at a number's address.
+    package enum PortSummary: String, Sendable {
         case none
         /// The port can still complete.
         case pending
@@ -106,37 +158,7 @@ extension API {
         public let detail = Member("detail", optional: .text)
         public let field = Member(
             "field", optional: .text, "The part of a request that is at fault. `routing` means that it needs a route.")
-    }
-
-    public struct PortReport: ResponseBody {
-        public static let shape = Shape(Self())
-        public let counts = Member("counts", .object(PortCounts.self))
-        public let results = Member("results", .list(.object(PortResult.self)))
-    }
-
-    public struct PortCounts: ResponseBody {
-        public static let shape = Shape(Self())
-        public let completed = Member("completed", .count)
-        public let pending = Member("pending", .count)
-        public let rejected = Member("rejected", .count)
-        public let unknown = Member("unknown", .count)
-    }
-
-    /// The result for one number of a request for several ports.
-    public struct PortResult: ResponseBody {
-        @nonexhaustive(warn)
-        public enum Outcome: String, CaseIterable, Sendable {
-            case completed, pending, rejected, unknown
-        }
-
-        public static let shape = Shape(Self())
-        public let number = Member("number", .text, "The number in E.164 format, or as entered if it is invalid.")
-        public let outcome = Member("outcome", .openChoice(Outcome.self))
-        public let completesAt = Member("completes_at", optional: .time)
-        public let code = Member("code", nullableChoice: ProblemCode.self)
-        public let title = Member("title", optional: .text)
-        public let detail = Member("detail", optional: .text)
-        public let warnings = Member.warnings
+        public let value = Member("value", optional: .text, "The value at fault, unless it is a secret.")
     }
 }
 

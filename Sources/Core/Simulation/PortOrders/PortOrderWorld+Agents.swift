@@ -53,7 +53,7 @@ extension PortOrderWorld {
     /// Sets the same PIN on the port order's numbers, and has the gaining carrier present that PIN. In some runs, one
     /// number then gets a different PIN.
     private mutating func showPIN(_ place: inout PlacePortOrder) {
-        place.pin = PortOrderPIN(hash: [7], coolsUntil: now)
+        place.pin = VerifiedPIN(hash: [7], coolsUntil: now)
         let other = random.draw(below: 2 * numbers.count)
         for index in numbers.indices {
             let hash: [UInt8] = index == other ? [8] : [7]
@@ -75,7 +75,7 @@ extension PortOrderWorld {
 
     /// Returns the port order as a quorum read would return it. Commands on individual numbers use this view of the
     /// order.
-    private func readOrder() -> PortOrderRecord? {
+    private func readOrder() -> PortRecord? {
         bug == .timeAlone ? order?.settled(at: now) : order
     }
 
@@ -102,19 +102,25 @@ extension PortOrderWorld {
         let isLosing = random.chance(0.6)
         let some = random.chance(0.4) ? [random.pick(numbers).number] : nil
         let time = now.adding(milliseconds: random.pick([120_000, 3_600_000, 7 * 86_400_000]))
-        let step: ChangePortOrder.Step =
+        let step: PortStep =
             isLosing
-            ? random.pick([.approve, .approve, .approve, .reject(.notAuthorised), .move(to: time)])
-            : random.pick([.cancel, .move(to: time), .move(to: time)])
-        let isWhole = if case .move = step { true } else { false }
+            ? random.pick([
+                .approve(), .approve(), .approve(), .approve(), .reject(.notAuthorised), .dispute(.general),
+                .move(to: time),
+            ])
+            : random.pick([.cancel, .move(to: time), .move(to: time), .resubmit()])
+        let isWhole: Bool = !step.takesNumbers
         agents.append(
             .change(
-                ChangePortOrder(
+                ChangePort(
                     context: context(Self.carrier(isLosing ? Self.losing : Self.gaining)),
                     step: step,
                     // Usually select only some of the numbers, because an action on the whole order usually leaves
                     // little to test in the rest of the run.
-                    numbers: isWhole ? nil : step == .approve ? some : some ?? [random.pick(numbers).number],
+                    numbers: isWhole
+                        ? nil
+                        : step == .approve() || step == .dispute(.general)
+                            ? some : some ?? [random.pick(numbers).number],
                     policy: Self.policy,
                     calendar: Self.calendar
                 )
@@ -196,7 +202,7 @@ extension PortOrderWorld {
         }
     }
 
-    private mutating func write(_ decision: Decision<PortOrderRecord>) {
+    private mutating func write(_ decision: Decision<PortRecord>) {
         guard case .write(let next) = decision else { return }
         order = next
         orderVersion += 1

@@ -25,7 +25,7 @@ public struct PortOrderWorld {
     let bug: Bug?
     /// The current simulated time, in milliseconds.
     var now: Timestamp
-    var order: PortOrderRecord?
+    var order: PortRecord?
     var orderVersion: UInt64 = 0
     var numbers: [NumberRecord]
     /// The outcome for each number, recorded when the number is unbound from the port order.
@@ -44,11 +44,11 @@ public struct PortOrderWorld {
         case binder(BindNumber, next: Int, unbound: [String: [TelephoneNumber]])
         /// Writes the port order's latest step to each number, then records in the order that all numbers have been
         /// updated.
-        case tidier(PortOrderRecord, version: UInt64, next: Int, at: Timestamp)
-        case change(ChangePortOrder)
+        case tidier(PortRecord, version: UInt64, next: Int, at: Timestamp)
+        case change(ChangePort)
         case advance(AdvancePortOrder)
         /// A command on one number, based on the copy of the port order that the command's sender last read.
-        case command(Int, NumberTask, under: PortOrderRecord?, at: Timestamp)
+        case command(Int, NumberTask, under: PortRecord?, at: Timestamp)
     }
 
     /// Other commands that can be run on a number.
@@ -169,7 +169,9 @@ public struct PortOrderWorld {
             default: break
             }
             guard isIn, !order.hasLooseEnds, record.boundOrder != nil, let port = record.port else { continue }
-            if port.dueAt != order.dueAt || (port.state == .approved) != order.agreed.contains(record.number) {
+            let state: PortState =
+                order.state == .conflict ? .conflict : order.agreed.contains(record.number) ? .approved : .requested
+            if port.dueAt != order.dueAt || port.state != state {
                 return Violation("I20", key: index, "\(record.number) does not show the latest step of its order")
             }
         }

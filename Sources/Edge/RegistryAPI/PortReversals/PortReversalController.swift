@@ -17,12 +17,12 @@ struct PortReversalController: Controller {
                 try await request(.order(try call.identifier(of: "port order")), body, call)
             },
             Route(api.list, list), Route(api.show, show),
-            answer(api.approve, .approve), answer(api.decline, .decline), answer(api.withdraw, .withdraw),
+            answer(api.approve, .approve), answer(api.reject, .decline), answer(api.cancel, .withdraw),
         ]
     }
 
     private func request(
-        _ subject: ReversalSubject,
+        _ subject: PortAddress,
         _ body: Model<API.PortReversalRequest>,
         _ call: APIRequest
     ) async throws -> Reply<API.PortReversal> {

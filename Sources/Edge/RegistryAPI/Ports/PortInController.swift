@@ -12,7 +12,10 @@ struct PortInController: Controller {
     var routes: [Route] { [Route(API.v1.ports.portIn, create)] }
 
     private func create(_ call: APIRequest, _ body: Model<API.PortInRequest>) async throws -> Reply<API.PortInReport> {
-        let (command, list) = (try call.command(), try configuration.list(body.numbers))
+        let (command, list) = (
+            try call.command(),
+            try ListedNumbers(configuration.expanded(body.numbers ?? [], limit: PortRecord.maximumCount), configuration)
+        )
         var plan = try await portOrders.portIns.check(try portIn(body, list), command)
         for ocn in (body.accounts ?? []).map(\.losing) where !plan.groups.contains(where: { $0.losing == ocn }) {
             guard !plan.obstacles.isEmpty, records.tables.ocn(ocn) != nil else {
@@ -45,26 +48,55 @@ struct PortInController: Controller {
         let warnings = plan.groups.flatMap(PortWarning.all)
         let report = Model<API.PortInReport> {
             ($0.gaining, $0.groups) = (plan.gaining, groups)
-            $0.notPortable = obstructed.map { Model<API.PortOrderStatus>.item($0, "obstructed", nil, $1) }
+            $0.notPortable = obstructed.map { Model<API.PortOrderNumber>($0, "obstructed", $1) }
             $0.newCustomer = plan.newCustomer.map { Model($0) }
             $0.warnings = warnings.isEmpty ? nil : warnings.map(\.model)
         }
         return Reply(report, status: isPlaced ? .created : .ok, isReplay: plan.isReplay)
     }
 
+    private func draft(_ body: Model<API.PortInRequest>, _ list: ListedNumbers) throws(Problem) -> PortOrderDraft {
+        var draft = PortOrderDraft(
+            ocn: body.ocn,
+            numbers: list.numbers.isEmpty ? nil : list.numbers,
+            pin: try body.pin.map(PINText.init(asked:)),
+            dueAt: body.dueAt,
+            details: try PortDetails(body.details),
+            leavesOut: body.leaveOut
+        )
+        do throws(FieldError) {
+            draft.reference = try PortDetails.text(
+                body.reference,
+                "reference",
+                atMost: API.PortInRequest.referenceLength
+            )
+            draft.remarks = try PortDetails.text(body.remarks, "remarks", atMost: PortDetails.remarksLength)
+        } catch { throw Problem(error) }
+        guard draft.numbers != nil || draft.pin != nil else {
+            throw .field("numbers", "is required unless a PIN is given")
+        }
+        let numbering = configuration.numbering()
+        let plan: NumberingPlan? = list.numbers.first.flatMap(numbering.plan(of:)) ?? numbering.homePlan
+        draft.routing = try .init(.init(unchecked: body.json), in: plan, skipping: list.invalidTexts, configuration)
+        if let listed = draft.numbers, let stranger = Set(draft.routing.numbers.keys).subtracting(listed).min() {
+            throw .field("numberRouting", "must name only numbers of the list", value: stranger.description)
+        }
+        return draft
+    }
+
     private func portIn(_ body: Model<API.PortInRequest>, _ list: ListedNumbers) throws(Problem) -> PortIn {
-        var portIn = PortIn(try PortOrderDraft(.init(unchecked: body.json), list, dueAt: body.dueAt, configuration))
+        var portIn = PortIn(try draft(body, list))
         var pins: [(text: String, pin: PINText)] = []
         for entry in body.pins ?? [] {
             let pin = try PINText(asked: entry.pin)
-            pins += try configuration.expanded(entry.numbers, limit: PortOrderRecord.maximumCount - pins.count).map {
+            pins += try configuration.expanded(entry.numbers, limit: PortRecord.maximumCount - pins.count).map {
                 ($0, pin)
             }
         }
         (portIn.pins, portIn.isSimple) = (try list.values("PINs", pins, configuration), body.simple)
         var rows: [(String, PortRow)] = []
         for entry in body.numberDetails ?? [] {
-            let (details, limit) = (try PortDetails(entry.details), PortOrderRecord.maximumCount - rows.count)
+            let (details, limit) = (try PortDetails(entry.details), PortRecord.maximumCount - rows.count)
             let row: PortRow
             do throws(FieldError) { row = try PortRow(details: details, due: entry.dueAt) } catch {
                 throw Problem(error)

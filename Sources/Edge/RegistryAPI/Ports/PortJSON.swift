@@ -62,6 +62,7 @@ extension Problem {
             $0.title = code.title
             $0.detail = detail
             if let field = fieldError?.field { $0.field = field }
+            if let value = fieldError?.value, !value.isEmpty { $0.value = value }
         }
     }
 }

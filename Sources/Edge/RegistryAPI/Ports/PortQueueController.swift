@@ -12,17 +12,17 @@ struct PortQueueController: Controller {
     private func list(_ call: APIRequest, _ query: Model<API.PortQueueQuery>) async throws -> Reply<API.PortQueuePage> {
         let caller = try call.identifiedCaller()
         var wanted = PortQueueQuery(view: .init(query.view), limit: query.limit)
-        (wanted.ocn, wanted.side) = (query.ocn, query.side.map { PortsQuery.Side($0) })
+        (wanted.ocn, wanted.side) = (query.ocn, query.side.map { $0 == .gaining ? .gaining : .losing })
         guard wanted.side == nil || wanted.ocn ?? caller.ocn != nil else {
             throw Problem.field("side", "needs ocn, because every port has both sides")
         }
-        wanted.after = try query.cursor.parsedCursor { PortQueuePosition($0) }
-        let (page, next) = try await registry.portQueue.page(wanted, caller: caller)
+        let cursor: PortQueueCursor? = try query.cursor.parsedCursor { PortQueueCursor($0) }
+        let page = try await registry.portQueue.page(wanted, from: cursor, caller: caller)
         var zones = PortZones(records)
         let items = page.entries.map { Model<API.PortQueueEntry>($0, zones.zone(of: $0)) }
         return Reply {
             $0.items = items
-            $0.next = next?.description
+            $0.next = page.next?.description
             $0.isComplete = page.isComplete
             $0.asOf = page.asOf
         }
@@ -47,6 +47,7 @@ extension Model<API.PortQueueEntry> {
             $0.gaining = entry.gaining
             $0.losing = entry.losing
             $0.state = entry.state
+            if entry.isReversed { $0.reversed = true }
             $0.task = entry.task.map { API.PortQueueEntry.Task($0) }
             $0.deadline = entry.deadline
             $0.deadlineLocal = entry.deadline.map(zone.clock)

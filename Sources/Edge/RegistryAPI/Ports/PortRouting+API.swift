@@ -20,13 +20,13 @@ extension PortOrderRouting.Changes {
     /// Validates the routing in a request about a port order. `unread` are texts that the response already reports as
     /// invalid numbers.
     init(
-        _ body: Model<API.PortOrderRoutingDraft>,
+        _ body: Model<API.PortRoutings>,
         in plan: NumberingPlan?,
         skipping unread: Set<String> = [],
         _ configuration: APIConfiguration
     ) throws(Problem) {
         self.init(common: try PortRouting.Changes(body.routing, in: plan), replacesAll: body.replaceRouting)
-        let limit = PortOrderRecord.maximumCount
+        let limit = PortRecord.maximumCount
         var count = 0
         for entry in body.numberRouting ?? [] {
             let texts = try configuration.expanded(entry.numbers, limit: limit)

@@ -34,12 +34,12 @@ package struct PortWarning: Sendable {
     }
 
     /// Returns `nil` unless an earlier date awaits the losing carrier's answer.
-    package static func dateProposed(in order: PortOrderRecord, _ zone: CivilZone) -> Self? {
+    package static func dateProposed(in order: PortRecord, _ zone: CivilZone) -> Self? {
         order.proposedDueAt.map {
             Self(
                 code: "date-proposed",
                 detail:
-                    "The gaining carrier has asked to port on \(zone.words($0)). The order stays due on \(zone.words(order.dueAt)) unless the losing carrier accepts that."
+                    "The gaining carrier has asked to port on \(zone.words($0)). The port stays due on \(zone.words(order.dueAt)) unless the losing carrier accepts that."
             )
         }
     }

@@ -130,6 +130,17 @@ struct CustomerPages: Sendable {
         model["hasMore"] = held.next != nil
         model["total"] = try await numbers.count(query, caller: caller).words("number")
         model["numbers"] = "/numbers?customer=\(id)"
+        if request.may(.listPorts, .init(ocn: id.ocn)) {
+            var rows = PortQueueModel(request, of: id.ocn)
+            let ports: [PortEntry] = try await request.site.portQueue.ports(
+                of: id,
+                limit: Self.shownNumbers,
+                caller: caller
+            )
+            if !ports.isEmpty {
+                model["ports"] = ["rows": rows.rows(ports), "zoneNote": PortQueueModel.zoneNote(request.site)] as Model
+            }
+        }
         model["people"] = people.models(of: id, request)
         // The invitation form also has an email field, so do not refill it with values submitted from the customer
         // form.

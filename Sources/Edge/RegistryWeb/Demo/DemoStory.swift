@@ -95,7 +95,7 @@ struct DemoStory: Sendable {
         case (.pin, let number?): "/numbers/\(number)"
         case (.port, let number?):
             pendingPort == nil
-                ? "/ports/new?number=\(number.description.percentEncoded)" : SinglePortPages.path(number)
+                ? "/ports/new?number=\(number.description.percentEncoded)" : PortAddress.number(number).path
         case (.route, _): "/demo/route"
         }
     }

@@ -9,7 +9,7 @@ enum PortReversalModel {
 
     static func path(_ reversal: PortReversalRecord) -> String { "/port-reversals/\(reversal.id.uuid)" }
 
-    static func path(of subject: ReversalSubject) -> String {
+    static func path(of subject: PortAddress) -> String {
         switch subject {
         case .number(let number): "/numbers/\(number)"
         case .order(let id): "/port-orders/\(id.uuid)"
@@ -17,7 +17,7 @@ enum PortReversalModel {
     }
 
     /// Returns the page that asks to reverse a port, or `nil` if the visitor can't do that.
-    static func requestPath(_ port: CompletedPort?, of subject: ReversalSubject, _ request: PageRequest) -> String? {
+    static func requestPath(_ port: CompletedPort?, of subject: PortAddress, _ request: PageRequest) -> String? {
         guard let port, let caller = request.caller,
             request.site.portReversals.allowsRequest(subject, of: port, caller: caller)
         else { return nil }
@@ -27,7 +27,7 @@ enum PortReversalModel {
     /// Returns the unanswered request to reverse a number's port, or `nil` if the visitor can see none.
     static func openRequest(for record: NumberRecord, _ request: PageRequest) async -> Model? {
         guard let caller = request.caller, let port = CompletedPort(record.port) else { return nil }
-        for case let subject? in [.number(record.number), port.order.map(ReversalSubject.order)] {
+        for case let subject? in [.number(record.number), port.order.map(PortAddress.order)] {
             let open = await request.site.portReversals.reversals(about: subject, caller: caller).map(\.record).first {
                 $0.port == port && $0.state(at: request.now) == .requested && $0.numbers.contains(record.number)
             }

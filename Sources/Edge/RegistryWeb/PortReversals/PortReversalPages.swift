@@ -31,7 +31,7 @@ struct PortReversalPages: Sendable {
 
     private func requestRoutes(
         _ path: String,
-        _ subject: @escaping @Sendable (PageRequest) throws -> ReversalSubject
+        _ subject: @escaping @Sendable (PageRequest) throws -> PortAddress
     ) -> [PageRoute] {
         [
             PageRoute(.get, path, .operation(.reversePort)) { request in try await preview(subject(request), request) },
@@ -50,7 +50,7 @@ struct PortReversalPages: Sendable {
 
     /// Shows what a reversal would do, or why there can be none. If a request is open, leads to that request.
     private func preview(
-        _ subject: ReversalSubject,
+        _ subject: PortAddress,
         _ request: PageRequest,
         problem: Explanation? = nil
     ) async throws -> Response {

@@ -4,13 +4,11 @@ import Numbering
 import Registry
 import RegistryHTTP
 
-/// `/numbers/{number}/pin` and `/numbers/{number}/port/...`: the porting forms of a number's page.
+/// `/numbers/{number}/pin` and `/port/hand-over`: the forms of a number's page that are no step of a port.
 struct NumberPortPages: Sendable {
     let ports: Ports
     /// The number page, which is shown again with the error if a form fails.
     let page: NumberPages
-    /// The port's own page, which is shown instead if the form was on it.
-    let portPage: SinglePortPages
 
     private static let root = "/numbers/{number}"
 
@@ -19,13 +17,6 @@ struct NumberPortPages: Sendable {
             PageRoute(.post, Self.root + "/pin", .operation(.setPIN), handle: setPIN),
             PageRoute(.post, Self.root + "/pin/clear", .operation(.clearPIN), handle: clearPIN),
             PageRoute(.post, Self.root + "/port/hand-over", .operation(.handOverNumber), handle: handOver),
-            PageRoute(.post, Self.root + "/port/routing", .operation(.requestPort), handle: setRouting),
-            step("approve", .approvePort) { _ in .approve(dueAt: nil) },
-            step("reject", .rejectPort) { .reject(try Self.cause($0, for: \.permitsRejection, otherwise: "Dispute")) },
-            step("dispute", .disputePort) { .dispute(try Self.cause($0, for: \.permitsConflict, otherwise: "Reject")) },
-            step("cancel", .cancelPort) { _ in .cancel },
-            step("restore", .restorePort) { _ in .restore },
-            step("resubmit", .resubmitPort) { _ in .resubmit },
         ]
     }
 
@@ -62,51 +53,6 @@ struct NumberPortPages: Sendable {
 
     // MARK: - Ports
 
-    private func step(
-        _ verb: String,
-        _ operation: Numbering.Operation,
-        _ step: @escaping @Sendable (PageRequest) throws -> MovePort.Step
-    ) -> PageRoute {
-        PageRoute(.post, Self.root + "/port/" + verb, .operation(operation)) { request in
-            try await change(request) { number in
-                let details = operation == .resubmitPort ? try request.portDetails() : nil
-                let (step, remarks) = (try step(request), request.form["remarks"])
-                var routing = PortRouting.Changes.none
-                if operation == .resubmitPort { routing = try await PortRoutingForm(request: request).changes() }
-                let command = try request.command()
-                return try await ports.move(
-                    of: number,
-                    step,
-                    details: details,
-                    routing: routing,
-                    remarks: remarks,
-                    command
-                )
-            }
-        }
-    }
-
-    private func setRouting(_ request: PageRequest) async throws -> Response {
-        try await change(request, done: "The routing was saved.") { number in
-            let changes = try await PortRoutingForm(request: request).changes()
-            return try await ports.setRouting(of: number, changes, request.command())
-        }
-    }
-
-    /// One list has the reasons for both buttons.
-    private static func cause(_ request: PageRequest, for fits: (PortCause) -> Bool, otherwise verb: String) throws
-        -> PortCause
-    {
-        let cause = try request.form.choice("cause", among: PortCause.allCases)
-        guard fits(cause) else {
-            throw Explanation.field(
-                "cause",
-                "is one to \(verb.lowercased()) the port. Choose \(verb) port, or another reason"
-            )
-        }
-        return cause
-    }
-
     private func handOver(_ request: PageRequest) async throws -> Response {
         try await change(request) { number in
             guard let ocn = try request.ocn("ocn") else { throw Explanation.field("ocn", "is required") }
@@ -121,14 +67,12 @@ struct NumberPortPages: Sendable {
         _ change: (TelephoneNumber) async throws -> Versioned<NumberRecord>
     ) async throws -> Response {
         let number = try request.number()
-        let isOnPortPage = request.form["next"] == SinglePortPages.path(number)
-        let show = isOnPortPage ? portPage.show : page.show
-        return try await request.failing(on: show) {
+        return try await request.failing(on: page.show) {
             let zone = ports.calendar(of: number).zone
             let entry = try await request.explaining(reader: request.caller, zone: zone) { try await change(number) }
             let port = entry.record.port
             return request.redirect(
-                afterPortChange: isOnPortPage ? SinglePortPages.path(number) : "/numbers/\(number)",
+                afterPortChange: "/numbers/\(number)",
                 notice: done ?? port.map { PortWords.result(of: $0, number, request.site) } ?? "The number has no port."
             )
         }

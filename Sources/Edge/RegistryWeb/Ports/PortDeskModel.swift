@@ -1,89 +1,94 @@
 import Numbering
 import Registry
 
-/// The steps that a single port and an order have in common: dates, *Port now*, corrections and remarks.
+/// The forms of a port's page that work the port out: dates, *Port now*, corrections, routing and remarks.
 struct PortDeskModel {
     private let request: PageRequest
     private let path: String
-    private let zone: CivilZone
-    private let gaining: OCN
-    private let losing: OCN?
-    private let isOrder: Bool
-    private let state: PortState
-    private let dueAt: Timestamp
-    private let proposedDueAt: Timestamp?
-    private let portNowFrom: Timestamp?
-    private let details: PortDetails
+    let port: PortRecord
+    let zone: CivilZone
     private let desk: PortDesk?
-    /// Whether an earlier date needs the losing carrier's consent.
-    private let hasApproval: Bool
     /// Asks the rules about a step of the visitor.
-    private let refusal: (AmendPort.Step) -> Refusal?
+    private let refusal: (PortStep) -> Refusal?
 
     private var site: Site { request.site }
 
-    init(_ request: PageRequest, _ entry: Versioned<NumberRecord>, _ port: NumberPort) throws {
+    init<Home: PortHome>(
+        _ request: PageRequest,
+        _ address: PortAddress,
+        _ shown: ShownPort,
+        _ entry: Versioned<Home>
+    ) throws {
         let (caller, ports) = (try request.person(), request.site.ports)
-        (self.request, path, isOrder) = (request, SinglePortPages.path(entry.record.number), false)
-        (zone, gaining, losing) = (ports.calendar(of: entry.record.number).zone, port.gaining, port.losing)
-        (dueAt, portNowFrom, hasApproval) = (port.dueAt, port.portNowFrom, port.state == .approved)
-        (state, proposedDueAt) = (port.state, port.proposal(at: request.now))
-        details = port.showsDetails(to: caller) ? port.details.readable : .none
+        guard let port = shown.port else { throw Explanation.notFound }
+        (self.request, path, self.port, zone) = (request, address.path, port, ports.calendar(of: port).zone)
         desk = ports.otherDesk(of: port, for: caller)
         refusal = { ports.refusal(of: $0, on: entry, caller: caller) }
     }
 
-    init(_ request: PageRequest, _ entry: Versioned<PortOrderRecord>, _ zone: CivilZone) throws {
-        let (caller, ports, order) = (try request.person(), request.site.ports, entry.record)
-        (self.request, path, isOrder) = (request, "/port-orders/" + order.id.uuid, true)
-        (self.zone, gaining, losing, details) = (zone, order.gaining, order.losing, order.details)
-        (dueAt, proposedDueAt, portNowFrom) = (order.dueAt, order.proposedDueAt, order.portNowFrom)
-        (state, hasApproval) = (order.state.portState, order.pin == nil && !order.agreed.isEmpty)
-        desk = ports.otherDesk(of: order, for: caller)
-        refusal = { ports.refusal(of: $0, on: entry, caller: caller) }
-    }
-
-    var model: Model {
+    func model(problem: Explanation?) -> Model {
         var model: Model = [
-            "path": path, "isOrder": isOrder, "kind": isOrder ? "order" : "port", "due": clock(dueAt),
-            "dueTime": site.timeModel(shown(dueAt)), "hasApproval": hasApproval, "zone": zone.longName,
-            "isLosing": request.caller?.sides(with: losing, against: gaining) ?? false,
+            "path": path, "isOrder": path == PortAddress.order(port.id).path, "due": clock(port.dueAt),
+            "dueTime": site.timeModel(port.shown(port.dueAt, zone)),
+            "hasApproval": port.pin == nil && !port.agreed.isEmpty, "zone": zone.longName,
+            "isLosing": request.caller?.sides(with: port.losing, against: port.gaining) ?? false,
             // A visitor who can choose any other due date can also postpone by a minute.
-            "canMove": refusal(.move(to: dueAt.adding(milliseconds: 60_000))) == nil,
-            "dueValue": request.form.raw("due") ?? String(zone.reading(dueAt).description.prefix(16)),
+            "canMove": refusal(.move(to: port.dueAt.adding(milliseconds: 60_000))) == nil,
+            "dueValue": request.form.raw("due") ?? String(zone.reading(port.dueAt).description.prefix(16)),
             "canRemark": refusal(.remark("?")) == nil, "typedRemark": request.form.raw("text") ?? "",
-            "earlyStart": portNow == nil ? PortWords.earlyStart(portNowFrom, state, by: gaining, zone, request) : "",
+            "earlyStart": portNow == nil
+                ? PortWords.earlyStart(port.portNowFrom, port.status, by: port.gaining, zone, request) : "",
         ]
         model["proposal"] = proposal
         model["otherDesk"] = otherDesk
         model["detailsChange"] = detailsChange
-        return model
+
+        // A refused list returns only to its own form, because the other one removes numbers from the port.
+        let isRouting: Bool = request.ownAddress.hasSuffix("/routing")
+        let noList: Model = ["csv": "", "listColumns": ""]
+        let list: Model = [
+            "csv": request.form.raw("csv") ?? "", "listColumns": request.listColumns(after: problem) ?? "",
+        ]
+        if refusal(.route(.none)) == nil,
+            let form = PortRoutingForm(request: request).model(
+                to: port.gaining,
+                request.form,
+                otherwise: port.routing.common,
+                action: path + "/routing"
+            )
+        {
+            var change: Model = form.merging(isRouting ? list : noList) { $1 }
+            change["takesRows"] = !port.isInNumber
+            if isRouting { change["isUnfolded"] = true }
+            model["routingChange"] = change
+        }
+        return model.merging(isRouting ? noList : list) { $1 }
     }
 
     /// The gaining carrier's main step on the agreed day.
     var portNow: PortAction? {
         guard refusal(.portNow) == nil else { return nil }
-        let when = isOrder ? "The numbers port in one minute, and that can't be stopped." : "The number ports at once."
+        let when =
+            !port.isInNumber
+            ? "The numbers port in one minute, and that can't be stopped." : "The number ports at once."
         return PortAction(
             label: "Port now",
             path: path + "/now",
             style: .main,
-            question: when + " Calls then go to \(site.company(gaining)), so its switch must be ready."
+            question: when + " Calls then go to \(site.company(port.gaining)), so its switch must be ready."
         )
     }
 
-    private func shown(_ time: Timestamp) -> Timestamp { isOrder ? time : zone.lastMinute(before: time) }
-
-    private func clock(_ time: Timestamp) -> String { site.clock(shown(time), zone) }
+    private func clock(_ time: Timestamp) -> String { site.clock(port.shown(time, zone), zone) }
 
     /// The request for an earlier date, if there is one.
     private var proposal: Model? {
-        proposedDueAt.map {
+        port.proposedDueAt.map {
             [
-                "asker": site.company(gaining), "answerer": losing.map(site.company) ?? "", "earlier": clock($0),
-                "earlierValue": $0.description, "agreedValue": dueAt.description,
-                "canAccept": request.may(.approvePort, .init(ocn: losing)),
-                "canWithdraw": request.may(.requestPort, .init(ocn: gaining)),
+                "asker": site.company(port.gaining), "answerer": site.company(port.losing), "earlier": clock($0),
+                "earlierValue": $0.description, "agreedValue": port.dueAt.description,
+                "canAccept": request.may(.approvePort, .init(ocn: port.losing)),
+                "canWithdraw": request.may(.requestPort, .init(ocn: port.gaining)),
             ]
         }
     }
@@ -100,15 +105,24 @@ struct PortDeskModel {
     }
 
     private var detailsChange: Model? {
-        guard details.corrections < PortDetails.correctionLimit, refusal(.correct(.none)) == nil else { return nil }
-        var form = PortDetailsModel.fields(request.form, otherwise: details)
+        guard port.details.corrections < PortDetails.correctionLimit, refusal(.correct(.none)) == nil else {
+            return nil
+        }
+        var form = PortDetailsModel.fields(request.form, otherwise: port.details)
         // The page can also have these fields for an order's rejected numbers.
         form["idPrefix"] = "new-"
         form["isUnfolded"] = request.ownAddress.hasSuffix("/correct")
         form["correctionsLeft"] = CountWords.counted(
-            Int(PortDetails.correctionLimit - details.corrections),
+            Int(PortDetails.correctionLimit - port.details.corrections),
             "more time"
         )
         return form
+    }
+}
+
+extension PortRecord {
+    /// The time to show for a deadline. The due date of an order is shown exactly as it was chosen.
+    func shown(_ time: Timestamp, _ zone: CivilZone) -> Timestamp {
+        PortWords.shown(time, orderDueAt: isInNumber ? nil : dueAt, zone)
     }
 }

@@ -22,7 +22,7 @@ struct PortInForm {
         let routed = try request.routedNumbers(
             in: pins.list.text,
             for: .portIn(due: form["due"]),
-            limit: PortOrderRecord.maximumCount
+            limit: PortRecord.maximumCount
         )
         unusedColumns = PortRoutingForm.unusedColumns(of: routed)
         do {
@@ -106,7 +106,7 @@ struct PortInForm {
         model["hasOptions"] = ["reference", "remarks", "complex"].contains { form[$0] != nil }
         (model["isComplex"], model["addCustomer"]) = (form.flag("complex"), form.flag("addCustomer"))
         (model["needsOCN"], model["isServed"]) = (request.caller?.carrier == nil, request.caller?.role.isServed)
-        model["limit"] = ProgressText.grouped(PortOrderRecord.maximumCount)
+        model["limit"] = ProgressText.grouped(PortRecord.maximumCount)
         model["draftOwner"] = request.caller?.actor ?? ""
         // The order's page may have a menu of columns for its own list.
         for name in ["listColumns", "checked", "keptPINs", "pinMask"] { model[name] = "" }
@@ -115,7 +115,7 @@ struct PortInForm {
 
     /// The form that requests an order's failed numbers again, with everything else as it was in that order.
     static func model(
-        correcting order: PortOrderRecord,
+        correcting order: PortRecord,
         _ numbers: [TelephoneNumber],
         _ zone: CivilZone,
         _ request: PageRequest

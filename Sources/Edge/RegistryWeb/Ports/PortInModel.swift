@@ -64,7 +64,7 @@ struct PortInModel {
         switch group.stage {
         case .order(let order): "/port-orders/" + order.id.uuid
         case .port(let port) where port.isOpen && PageRoute.admits(request.caller, .operation(.listPorts)):
-            SinglePortPages.path(group.numbers[0])
+            PortAddress.number(group.numbers[0]).path
         case .port: "/numbers/\(group.numbers[0])"
         case .planned, nil: ""
         }

@@ -31,7 +31,7 @@ struct PortInPINs {
         list = ListedPINs(
             request.form.raw("csv") ?? "",
             kept: Array(kept.dropFirst()),
-            limit: PortOrderRecord.maximumCount
+            limit: PortRecord.maximumCount
         )
     }
 

@@ -15,7 +15,7 @@ struct PortInPages: Sendable {
         let access = PageRoute.Access.operation(.requestPort)
         return [
             PageRoute(.get, Self.path, access) { request in await page(request, PortInPINs(request)) },
-            PageRoute(.post, Self.path, access, formLimit: PortOrderPages.formLimit, handle: submit),
+            PageRoute(.post, Self.path, access, formLimit: PortStepPages.formLimit, handle: submit),
         ]
     }
 

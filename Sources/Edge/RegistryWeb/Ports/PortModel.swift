@@ -37,7 +37,7 @@ struct PortModel {
             "hasPIN": port.hasPIN,
             "gaining": site.carrierModel(port.gaining) ?? [:], "requested": site.timeModel(port.requestedAt),
             "cause": port.cause.map { PortWords.cause($0) } ?? "",
-            "path": SinglePortPages.path(record.number), "version": "\(entry.version)", "next": next,
+            "path": PortAddress.number(record.number).path, "version": "\(entry.version)", "next": next,
             "token": request.formToken, "request": request.records.identifiers.requestID().text,
             "steps": steps,
         ]
@@ -50,7 +50,7 @@ struct PortModel {
             model["verdict"] = verdict.map { PortVerdictModel.make($0, port.details.readable, request.site) }
         }
         if port.order == nil, PageRoute.admits(request.caller, .operation(.listPorts)) {
-            model["deskPath"] = SinglePortPages.path(record.number)
+            model["deskPath"] = PortAddress.number(record.number).path
         }
         if port.state == .completed, record.ocn == port.gaining {
             model["reversePath"] = PortReversalModel.requestPath(
@@ -163,13 +163,13 @@ struct PortModel {
 
     /// Whether the visitor may perform a port action, according to the same rules that apply when the form is
     /// submitted.
-    func permits(_ step: MovePort.Step) -> Bool {
+    func permits(_ step: PortStep) -> Bool {
         guard let caller = request.caller else { return false }
-        return request.site.ports.refusal(ofPortStep: step, for: entry, caller: caller) == nil
+        return request.site.ports.refusal(of: step, on: entry, caller: caller) == nil
     }
 
     private var actions: [PortAction] {
-        let path = SinglePortPages.path(record.number)
+        let path = PortAddress.number(record.number).path
         let seen: KeyValuePairs = ["version": "\(entry.version)", "next": next]
         let doubt = verdict.flatMap { $0.result.isMismatch ? $0.summary + " The number ports out anyway." : nil }
         let approval = PortAction(
@@ -179,7 +179,6 @@ struct PortModel {
             question: doubt ?? "",
             fields: seen
         )
-        let restoration = PortAction(label: "Undo cancellation", path: path + "/restore", style: .plain, fields: seen)
         let isLosing: Bool = request.caller?.sides(with: port.losing, against: port.gaining) == true
         // Like a rejection, this names no version, or the gaining carrier could make it fail by changing the port.
         let cancellation = PortAction(
@@ -191,16 +190,15 @@ struct PortModel {
             fields: ["next": next]
         )
         return [
-            portNow, permits(.approve(dueAt: nil)) ? approval : nil, permits(.restore) ? restoration : nil,
+            portNow, permits(.approve(dueAt: nil)) ? approval : nil,
             permits(.cancel) ? cancellation : nil,
         ].compactMap(\.self)
     }
 
     /// The form with which the losing carrier rejects or disputes a port.
-    private var objection: Model? {
-        // The rules accept a repeated rejection, for the sake of programs.
-        let rejection = port.isOpen ? PortCause.allCases.filter { permits(.reject($0)) } : []
-        let dispute = PortCause.allCases.filter { !rejection.contains($0) && permits(.dispute($0)) }
+    static func objection(rejecting rejection: [PortCause], disputing dispute: [PortCause], _ request: PageRequest)
+        -> Model?
+    {
         let steps = [("reject", rejection), ("dispute", dispute)].filter { !$0.1.isEmpty }.map {
             verb,
             causes -> Model in
@@ -210,12 +208,23 @@ struct PortModel {
                 "causes": Choices.model(options, chosen: request.form["cause"]),
             ]
         }
-        guard let first = steps.first else { return nil }
-        return first.merging(["objections": steps, "typedRemarks": request.form["remarks"] ?? ""]) { $1 }
+        return steps.first?.merging(["objections": steps, "typedRemarks": request.form["remarks"] ?? ""]) { $1 }
+    }
+
+    /// A cause that fits both steps is offered for the one that suits the port: a rejection before the approval, a dispute after it.
+    private var objection: Model? {
+        // The rules accept a repeated rejection, for the sake of programs.
+        let rejection = port.isOpen ? PortCause.allCases.filter { permits(.reject($0)) } : []
+        let dispute = PortCause.allCases.filter { permits(.dispute($0)) }
+        return port.state == .requested
+            ? Self.objection(rejecting: rejection, disputing: dispute.filter { !rejection.contains($0) }, request)
+            : Self.objection(rejecting: rejection.filter { !dispute.contains($0) }, disputing: dispute, request)
     }
 
     private var choices: Model {
-        let (actions, objection, canResubmit) = (actions, objection, !isOwnPage && permits(.resubmit))
+        let (actions, objection, canResubmit) = (
+            actions, objection, !isOwnPage && (port.isOpen || port.needsCorrection) && permits(.resubmit())
+        )
         var model: Model = [
             "actions": actions.map(\.model), "canResubmit": canResubmit,
             "hasChoices": !actions.isEmpty || objection != nil || canResubmit,
@@ -223,8 +232,8 @@ struct PortModel {
         model["objection"] = objection
         if port.state == .conflict, let caller = request.caller,
             case .portTooEarly(let until) = request.site.ports.refusal(
-                ofPortStep: .resubmit,
-                for: entry,
+                of: .resubmit(),
+                on: entry,
                 caller: caller
             )
         {

@@ -5,7 +5,7 @@ import Registry
 /// A port order's numbers, its deadline and the party that must act next, limited to what the visitor may see.
 struct PortOrderModel {
     let request: PageRequest
-    let order: PortOrderRecord
+    let order: PortRecord
     /// The time zone of the order's numbers.
     let zone: CivilZone
 
@@ -76,7 +76,7 @@ struct PortOrderModel {
                 model["reversePath"] = PortReversalModel.requestPath(port, of: .order(order.id), request)
             }
         }
-        (model["heading"], model["cardID"]) = ("Port order for " + size, "port-order")
+        (model["heading"], model["cardID"]) = ("Port of " + size, "port-order")
         (model["portText"], model["portTag"]) = (model["stateText"], model["tag"])
         (model["isPortOpen"], model["approvalDue"]) = (order.state.isOpen, approvalDue)
         model["latestDays"] = CountWords.counted(porting.otherDays, "business day")
@@ -87,28 +87,31 @@ struct PortOrderModel {
         return model
     }
 
-    /// Says what a request for another date has done.
-    func dateNotice(after former: PortOrderRecord) -> String {
-        let due = site.clock(order.dueAt, zone)
-        guard order.dueAt == former.dueAt else { return "The order was rescheduled to \(due)." }
-        return order.proposedDueAt == nil
-            ? "The order stays due on \(due)." : PortWords.dateProposed(to: order.losing, site)
-    }
-
     /// The actions that the rules would accept from the visitor at this version of the order.
     func choices(at version: UInt64, verdict: PortVerdict?, portNow: PortAction?) throws -> Model {
         let caller = try request.person()
-        func allows(_ step: ChangePortOrder.Step, _ numbers: [TelephoneNumber]? = nil) -> Bool {
-            site.ports.allows(step, numbers: numbers, on: Versioned(order, version: version), caller: caller)
+        func allows(_ step: PortStep, _ numbers: [TelephoneNumber]? = nil) -> Bool {
+            site.ports.refusal(of: step, numbers: numbers, on: Versioned(order, version: version), caller: caller)
+                == nil
         }
         // The rules treat waiting and approved numbers differently, so ask about one of each.
         let samples = [order.asked.first, order.agreed.first].compactMap(\.self)
         let causes = PortCause.allCases.filter { cause in samples.contains { allows(.reject(cause), [$0]) } }
-        let (canApprove, canCancel) = (!order.asked.isEmpty && allows(.approve), allows(.cancel))
+        let (canApprove, canCancel) = (
+            (!order.asked.isEmpty || order.state == .conflict) && allows(.approve()), allows(.cancel)
+        )
         let suggested = verdict.flatMap { PortVerdictModel.answer($0, order, due: site.clock(order.dueAt, zone)) }
         let doubt = verdict.flatMap { $0.result.isMismatch || $0.groups.count > 1 ? $0.summary + " " : nil } ?? ""
-        let actions = [portNow, canApprove ? suggested ?? approval(doubt) : nil, canCancel ? cancellation : nil]
-        return [
+        let resumption = PortAction(
+            label: "Resubmit port",
+            path: PortAddress.order(order.id).path + "/resubmit",
+            style: .main
+        )
+        let actions = [
+            portNow, canApprove ? suggested ?? approval(doubt) : nil,
+            order.state == .conflict && allows(.resubmit()) ? resumption : nil, canCancel ? cancellation : nil,
+        ]
+        var model: Model = [
             "actions": actions.compactMap { $0?.model }, "doubt": doubt, "suggested": suggested != nil,
             "canApprove": canApprove, "canReject": !causes.isEmpty, "canCancel": canCancel,
             "pickText": canApprove
@@ -116,6 +119,12 @@ struct PortOrderModel {
             "canPick": canApprove || canCancel || !causes.isEmpty,
             "causes": Choices.model(causes.map { ($0.rawValue, PortWords.cause($0)) }, chosen: request.form["cause"]),
         ]
+        model["objection"] = PortModel.objection(
+            rejecting: [],
+            disputing: PortCause.allCases.filter { allows(.dispute($0)) },
+            request
+        )
+        return model
     }
 
     private func approval(_ doubt: String) -> PortAction {
@@ -131,12 +140,12 @@ struct PortOrderModel {
     private var cancellation: PortAction {
         let isLosing: Bool = request.caller?.sides(with: order.losing, against: order.gaining) == true
         return PortAction(
-            label: isLosing ? "Stop port for the customer" : "Cancel order",
+            label: isLosing ? "Stop port for the customer" : "Cancel port",
             path: "/port-orders/\(order.id.uuid)/cancel",
             style: .danger,
             question: isLosing
                 ? "All numbers stay with you, and the gaining carrier is told."
-                : "All numbers stay with their current carrier. To port them later, place a new order.",
+                : "All numbers stay with their current carrier. To port them later, request them again.",
             fields: ["all": "1"]
         )
     }
@@ -179,6 +188,8 @@ struct PortOrderModel {
         case .approved where order.portNowFrom != nil: "The numbers port automatically when the order is due."
         case .approved:
             "The numbers port automatically. The order can be changed until \(site.clock(order.closesAt, zone))."
+        case .conflict:
+            "\(site.carrier(order.losing)) disputes the port. \(PortWords.cause(order.conflictCause ?? .general)). Unless that is resolved, the port expires on \(site.clock(order.conflictUntil ?? order.dueAt, zone))."
         case .moving: "The numbers port automatically. The order can no longer be stopped."
         case .requested, .completed, .rejected, .cancelled, .expired: ""
         }

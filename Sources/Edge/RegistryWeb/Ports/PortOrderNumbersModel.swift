@@ -5,12 +5,12 @@ import Registry
 /// What became of each number of a port order. On the order's page, consecutive numbers that are alike share a row.
 struct PortOrderNumbersModel {
     let request: PageRequest
-    let order: PortOrderRecord
+    let order: PortRecord
 
     /// One number of the order, with what became of it.
     struct Line {
         let number: TelephoneNumber
-        let state: PortOrderState
+        let state: PortStage
         var reason: String
     }
 
@@ -102,7 +102,7 @@ struct PortOrderNumbersModel {
     }
 
     private func rows(_ lines: [Line], isFolded: Bool) async throws -> [Row] {
-        let customers = await site.portQueue.customers(of: lines.map(\.number), caller: try request.person())
+        let customers = await site.portQueue.customers(of: lines.map(\.number), in: order, caller: try request.person())
         var rows: [Row] = []
         for var line in lines {
             let number = line.number

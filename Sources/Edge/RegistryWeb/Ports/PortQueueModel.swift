@@ -69,7 +69,8 @@ struct PortQueueModel {
         ]
         row["canPortNow"] = ocn == entry.gaining && entry.portNowFrom ?? .latest <= request.now
         row["hasRemark"] =
-            ocn != nil && entry.lastRemarkBy.map { $0 != (ocn == entry.gaining ? .gaining : .losing) } ?? false
+            ocn != nil && entry.hasNewRemark
+            && entry.lastRemarkBy.map { $0 != (ocn == entry.gaining ? .gaining : .losing) } ?? false
         row["verdict"] = entry.verdict.map(PortVerdictModel.brief) ?? ""
         row["verdictTag"] = entry.verdict.map { PortVerdictModel.tag($0.result) } ?? ""
         if let name = entry.verdict?.groups.first?.customer?.name { row["customerName"] = name }
@@ -78,7 +79,7 @@ struct PortQueueModel {
             row["label"] = "Reversal of " + (entry.count == 1 ? first : PortOrderModel.count(entry.count))
             row["due"] = ""
         }
-        if let deadline = entry.deadline {
+        if let deadline = entry.task == .correct ? entry.failure?.until : entry.deadline {
             row["deadline"] =
                 [
                     "what": deadlineName(of: entry), "clock": clock(shown(deadline), zone),
@@ -157,7 +158,7 @@ extension PortEntry {
 extension PageRequest {
     /// Returns a link to the most urgent port that needs attention, other than the given one, so that a clerk can work
     /// through the queue without returning to the list.
-    func nextPort(after subject: PortEntry.Subject) async -> String {
+    func nextPort(after address: PortAddress) async -> String {
         guard let caller, portCounts?.attention ?? 0 > 0,
             let page = try? await site.portQueue.list(
                 .init(view: .attention, limit: 2),
@@ -165,6 +166,6 @@ extension PageRequest {
                 caller: caller
             )
         else { return "" }
-        return page.entries.first { $0.subject != subject }?.path ?? ""
+        return page.entries.first { $0.path != address.path }?.path ?? ""
     }
 }

@@ -25,7 +25,7 @@ enum PortVerdictModel {
 
     /// The form that answers an order as its verdict suggests, unless all numbers match. It lists its numbers, so that a
     /// click acts on what the page showed.
-    static func answer(_ verdict: PortVerdict, _ order: PortOrderRecord, due: String) -> PortAction? {
+    static func answer(_ verdict: PortVerdict, _ order: PortRecord, due: String) -> PortAction? {
         let (matching, wrong) = (verdict.numbers { $0 == .match }, verdict.numbers(where: \.isMismatch))
         guard order.state == .requested, verdict.result != .match, !(matching + wrong).isEmpty else { return nil }
         let cause = order.details.causeOfMismatch

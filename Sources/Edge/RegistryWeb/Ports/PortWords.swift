@@ -21,17 +21,17 @@ package enum PortWords {
     }
 
     /// A port order's state, as a heading.
-    static func state(_ state: PortOrderState) -> String {
+    static func state(_ state: PortStage) -> String {
         switch state {
         case .placing: "Submitting"
         case .moving: "About to port"
-        case .requested, .approved, .completed, .rejected, .cancelled, .expired: self.state(state.portState)
+        case .requested, .approved, .conflict, .completed, .rejected, .cancelled, .expired: self.state(state.portState)
         }
     }
 
     /// Explains why a number is not portable, given the API's problem code. Returns `nil` for an unknown code.
     static func obstacle(_ code: String) -> String? {
-        code == PortOrderRemoval.noRoute
+        code == PortRemoval.noRoute
             ? "The gaining carrier has no route for it" : ProblemCode(rawValue: code)?.title
     }
 
@@ -83,7 +83,7 @@ package enum PortWords {
     }
 
     /// Why numbers have left an order, or an empty text if their carrier has simply removed them.
-    static func reason(of removal: PortOrderRemoval) -> String {
+    static func reason(of removal: PortRemoval) -> String {
         if removal.isByMerger { return "The two carriers merged, so no port is needed" }
         if removal.isFailure { return failure(removal.state.portState, removal.cause) }
         return removal.cause.map { cause($0) } ?? removal.obstacle.flatMap { obstacle($0) } ?? ""
@@ -171,6 +171,6 @@ package enum PortWords {
 extension NumberPort {
     /// The time by which the losing carrier must respond. An order that is due soon closes before the usual deadline.
     var responseDeadline: Timestamp? {
-        respondBy.map { order == nil ? $0 : min($0, dueAt.adding(milliseconds: -PortOrderRecord.cutoff)) }
+        respondBy.map { order == nil ? $0 : min($0, dueAt.adding(milliseconds: -PortRecord.cutoff)) }
     }
 }

@@ -34,8 +34,7 @@ public enum RegistryWeb {
         let profile = ProfilePages(sessions: registry.sessions, accounts: registry.accounts)
         let company = CompanyLogInPages(sessions: registry.sessions)
         let orders = OrderPages(orders: registry.orders)
-        let port = SinglePortPages(numbers: registry.numbers, queue: registry.portQueue)
-        let portOrder = PortOrderPages(portOrders: registry.portOrders, queue: registry.portQueue)
+        let port = PortPage(numbers: registry.numbers, portOrders: registry.portOrders, queue: registry.portQueue)
         let search = SiteSearch(
             freeNumbers: registry.freeNumbers,
             numbers: registry.numbers,
@@ -90,10 +89,9 @@ public enum RegistryWeb {
             PortPages(queue: registry.portQueue).routes,
             port.routes,
             PortInPages(portOrders: registry.portOrders).routes,
-            portOrder.routes,
-            PortAmendmentPages(ports: registry.ports, single: port, order: portOrder).routes,
+            PortStepPages(page: port, numberPage: number).routes,
             PortReversalPages(reversals: registry.portReversals, dryRun: registry.dryRun().portReversals).routes,
-            NumberPortPages(ports: registry.ports, page: number, portPage: port).routes,
+            NumberPortPages(ports: registry.ports, page: number).routes,
             ContactPages(accounts: registry.accounts, page: number).routes,
             BlockRequestPages(
                 blockRequests: registry.blockRequests,

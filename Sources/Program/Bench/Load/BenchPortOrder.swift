@@ -35,8 +35,8 @@ struct BenchPortOrder: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func validate() throws {
-        guard (1...PortOrderRecord.maximumCount).contains(count) else {
-            throw ValidationError("--count must be from 1 to \(PortOrderRecord.maximumCount)")
+        guard (1...PortRecord.maximumCount).contains(count) else {
+            throw ValidationError("--count must be from 1 to \(PortRecord.maximumCount)")
         }
     }
 
@@ -48,9 +48,9 @@ struct BenchPortOrder: AsyncParsableCommand {
             let numbers = (0..<count).map { "+\(sequence.value(at: UInt64($0)))" }
             // Leave a slow machine enough time to place the order. It must be approved a minute before its due date.
             let dueAt = Date().addingTimeInterval(240).ISO8601Format()
-            let orders = client.v1.portOrders
-            func place(dryRun: Bool) async throws -> Model<API.PortOrderStatus> {
-                try await orders.place {
+            let orders = client.v1.ports.byID
+            func place(dryRun: Bool) async throws -> Model<API.PortInReport> {
+                try await client.v1.ports.portIn {
                     $0[text: \.ocn] = to
                     $0.numbers = numbers
                     $0[text: \.dueAt] = dueAt
@@ -66,14 +66,14 @@ struct BenchPortOrder: AsyncParsableCommand {
             }
             _ = try await measure("check") { try await place(dryRun: true) }
             let placed = try await measure("order") { try await place(dryRun: false) }
-            guard let id = placed.order.id else {
+            guard let id = placed.groups.first?.order else {
                 throw UsageProblem("some of the numbers could not be added to the port order")
             }
             _ = try await measure("approve") { try await orders.approve(id) }
             let left = (ISO8601DateFormatter().date(from: dueAt) ?? Date()).timeIntervalSinceNow
             try await Task.sleep(for: .seconds(max(left, 0)))
             try await measure("write down") {
-                while try await orders.show(id).order.state != "completed" {
+                while try await orders.show(id).state != "completed" {
                     try await Task.sleep(for: .milliseconds(50))
                 }
             }

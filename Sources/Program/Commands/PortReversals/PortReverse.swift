@@ -7,22 +7,19 @@ import RegistryContract
 struct PortReverse: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reverse",
-        abstract: "Ask to reverse a mistaken port or port order.",
+        abstract: "Ask to reverse a mistaken port.",
         discussion: """
-            Either carrier can ask, and the other answers with `e164 port reversal`. A system administrator's request \
+            Either carrier can ask, and the other answers with `e164 port approve` or `reject`. A system administrator's request \
             takes effect immediately. The number returns to the losing carrier as it was, except for its PIN, password \
             and certificate.
             Examples:
               e164 port reverse +12125550123 --cause wrong-number
-              e164 port reverse --order 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --dry-run
+              e164 port reverse 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --dry-run
             """
     )
 
-    @Argument(help: "The number whose latest port was a mistake.")
-    var number: String?
-
-    @Option(help: ArgumentHelp("Reverse this whole port order instead.", valueName: "id"))
-    var order: String?
+    @Argument(help: PortOptions.subjectHelp)
+    var subject: String
 
     @Option(
         help: ArgumentHelp(
@@ -36,16 +33,11 @@ struct PortReverse: AsyncParsableCommand {
     @OptionGroup var confirmation: Confirmation
     @OptionGroup var write: WriteOptions
 
-    func validate() throws {
-        guard (number == nil) != (order == nil) else { throw ValidationError("Specify either a number or --order.") }
-    }
-
     func run() async throws {
-        let subject = number ?? order ?? ""
-        let question = "Reverse \(order == nil ? "the port of" : "port order") \(subject)?"
+        let question = "Reverse \(PortOptions.isID(subject) ? "port" : "the port of") \(subject)?"
         try await write.run { client in
             let reversals = client.v1.portReversals
-            let call = order == nil ? reversals.requestForNumber : reversals.requestForOrder
+            let call = PortOptions.isID(subject) ? reversals.requestForOrder : reversals.requestForNumber
             let planned = call.request(subject, id: write.request.id) { $0[text: \.cause] = cause }
             try await confirmation.review(resultOf: planned, client, asking: question) {
                 let preview = try await call.preview(subject, id: write.request.id) { $0[text: \.cause] = cause }

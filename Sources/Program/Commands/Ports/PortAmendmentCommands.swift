@@ -1,4 +1,5 @@
 import ArgumentParser
+import NumberingLists
 import RegistryClient
 import RegistryContract
 
@@ -15,12 +16,12 @@ struct PortRemarkCommand: AsyncParsableCommand {
             """
     )
 
-    @OptionGroup var port: PortOrOrderOptions
+    @OptionGroup var port: PortOptions
 
     @Argument(help: "One line of up to 500 characters.")
     var text: String
 
-    func run() async throws { try await port.run(\.remark, \.remark) { $0.text = text } }
+    func run() async throws { try await port.run(\.remark) { $0.text = text } }
 }
 
 /// `e164 port correct`.
@@ -37,10 +38,10 @@ struct PortCorrect: AsyncParsableCommand {
             """
     )
 
-    @OptionGroup var port: PortOrOrderOptions
+    @OptionGroup var port: PortOptions
     @OptionGroup(title: "Corrected customer service record (CSR) details") var details: PortDetailsOptions
 
-    func run() async throws { try await port.run(\.correct, \.correct) { $0.details = details.model } }
+    func run() async throws { try await port.run(\.correct) { $0.details = details.model } }
 }
 
 /// `e164 port reschedule`.
@@ -57,16 +58,16 @@ struct PortReschedule: AsyncParsableCommand {
             """
     )
 
-    @OptionGroup var port: PortOrOrderOptions
+    @OptionGroup var port: PortOptions
 
     @Option(help: ArgumentHelp("The new due date and time, with its UTC offset.", valueName: "time"))
     var due: String
 
+    @Option(help: ArgumentHelp("Remarks for the other carrier.", valueName: "text"))
+    var remarks: String?
+
     func run() async throws {
-        guard let order = try port.order() else {
-            return try await port.single().run(\.reschedule) { $0[text: \.dueAt] = due }
-        }
-        try await order.run(\.reschedule) { body, _ in body[text: \.dueAt] = due }
+        try await port.run(\.reschedule) { ($0[text: \.dueAt], $0.selection) = (due, Model { $0.remarks = remarks }) }
     }
 }
 
@@ -76,20 +77,109 @@ struct PortNow: AsyncParsableCommand {
         commandName: "now",
         abstract: "Carry out an approved port-in on its due day, without waiting for its time.",
         discussion: """
-            'e164 port show' prints the earliest time as portNowFrom. A number ports at once, and an order after one minute.
+            'e164 port show' prints the earliest time as portNowFrom. A port that has an ID takes one more minute.
 
             Example:
               e164 port now +12125550123
             """
     )
 
-    @OptionGroup var port: PortOrOrderOptions
+    @OptionGroup var port: PortOptions
 
     func run() async throws {
         try await port.run(
             \.portNow,
-            \.portNow,
             asking: "Port \(port.subject) now? Your switch must be ready for its calls."
         )
+    }
+}
+
+/// `e164 port resubmit`.
+struct PortResubmit: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "resubmit",
+        abstract:
+            "Request the numbers of a port-in again that were rejected, expired or canceled, or resume it after a dispute.",
+        discussion: """
+            Give only the details that change. The numbers of a port that has an ID get a new one.
+
+            Example:
+              e164 port resubmit +12125550123 --postal-code 10025
+            """
+    )
+
+    @OptionGroup var port: PortOptions
+    @OptionGroup var selection: PortSelectionOptions
+
+    @Option(
+        help: ArgumentHelp(
+            "The due date and time, with its UTC offset. [default: the earliest, or the former one]",
+            valueName: "time"
+        )
+    )
+    var due: String?
+
+    @OptionGroup(title: "Corrected customer service record (CSR) details") var details: PortDetailsOptions
+    @OptionGroup(title: PortRoutingOptions.title) var routing: PortRoutingOptions
+
+    func run() async throws {
+        let (common, chosen) = (try routing.model(), try selection.model())
+        try await port.run(\.resubmit) {
+            ($0.details, $0.selection, $0[text: \.dueAt]) = (details.model, chosen, due)
+            $0.routing = Model { $0.routing = common }
+        }
+    }
+}
+
+/// `e164 port routing`.
+struct PortRoutingCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "routing",
+        abstract: "Change the LRN, SIP addresses, caller name or customer of a pending port-in.",
+        discussion: """
+            The other fields keep their values, and the port needs no new approval. With an ID, the options change the \
+            whole port, and a file changes the numbers in it. A number's own values override the port's.
+
+            Examples:
+              e164 port routing +12125550123 --set cnam="JANE DOE" --clear reachability
+              e164 port routing 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --file numbers.csv
+            """
+    )
+
+    @OptionGroup var port: PortOptions
+
+    @Option(
+        help: ArgumentHelp("Read numbers of the port and their own routing from this table.", valueName: "file"),
+        completion: .file()
+    )
+    var file: String?
+
+    @OptionGroup var list: PortFileOptions
+    @OptionGroup(title: PortRoutingOptions.title) var routing: PortRoutingOptions
+
+    @Flag(help: "Discard all earlier routing of the port and its numbers first.")
+    var replace = false
+
+    func validate() throws {
+        guard !routing.isEmpty || file != nil || replace else {
+            throw ValidationError("Specify what to change with --lrn, --set, --clear, --file or --replace.")
+        }
+    }
+
+    func run() async throws {
+        let common = try routing.model()
+        var own: [Model<API.NumberRoutingDraft>]?
+        if let file {
+            try await port.options.client.run {
+                own = try await list.read(list.text(at: file), from: file, for: .lookUp, $0).routing
+            }
+            guard own != nil else {
+                throw UsageProblem("The file has no LRN, SIP address, caller name or customer column.")
+            }
+        }
+        try await port.run(\.setRouting, asking: replace ? "Discard the earlier routing of port \(port.subject)?" : nil)
+        {
+            $0.routings = Model { ($0.routing, $0.numberRouting, $0.replaceRouting) = (common, own, replace) }
+        }
     }
 }

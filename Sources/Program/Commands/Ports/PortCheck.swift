@@ -25,26 +25,12 @@ struct PortCheck: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func run() async throws {
-        try await client.run { try await PortCheck.run($0, number, ocn: ocn, output) }
-    }
+        try await client.run { client in
+            var answer = try await client.v1.ports.check(number) { $0[text: \.ocn] = ocn }
+            if output.format == .table { answer[text: \.obstacles] = PortPrinter.text(answer.obstacles) }
+            RecordPrinter("number", columns: ["number", "isEligible", "obstacles"], output).show(answer)
 
-    /// Checks a number and prints the result. Exits with status 1 if the number is not portable.
-    /// `hasRoute` says that the port would bring an LRN or a SIP address.
-    static func run(
-        _ client: RegistryClient,
-        _ number: String,
-        ocn: String?,
-        hasRoute: Bool = false,
-        _ output: OutputOptions
-    ) async throws {
-        var answer = try await client.v1.ports.check(number) { $0[text: \.ocn] = ocn }
-        if hasRoute {
-            answer.obstacles = answer.obstacles.filter { $0.field != "routing" }
-            answer.isEligible = answer.obstacles.isEmpty
+            if !answer.isEligible { throw ExitStatus.refused.code }
         }
-        if output.format == .table { answer[text: \.obstacles] = PortOrderPrinter.text(answer.obstacles) }
-        RecordPrinter("number", columns: ["number", "isEligible", "obstacles"], output).show(answer)
-
-        if !answer.isEligible { throw ExitStatus.refused.code }
     }
 }

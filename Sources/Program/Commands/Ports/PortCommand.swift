@@ -11,18 +11,14 @@ struct PortCommand: AsyncParsableCommand {
             which the losing carrier must confirm (FOC) or reject by a deadline.
 
             Start every port with 'e164 port in', and see what needs your answer with 'e164 port queue'. The steps take a \
-            number or an order's ID. To answer for only some numbers of an order, use 'e164 port order'.
+            number or an ID.
             """,
         subcommands: [
             PortInCommand.self, PortQueueCommand.self, PortPIN.self, PortCheck.self, PortTransfer.self,
             PortApprove.self, PortReject.self,
             PortRemarkCommand.self, PortCorrect.self, PortReschedule.self, PortNow.self,
-            PortDispute.self, PortCancel.self, PortRestore.self, PortResubmit.self, PortRoutingCommand.self,
-            PortShow.self, PortOrderCommand.self, PortReverse.self, PortReversalCommand.self, PortRequest.self,
-            PortList.self,
+            PortDispute.self, PortCancel.self, PortResubmit.self, PortRoutingCommand.self,
+            PortShow.self, PortReverse.self, PortReversalCommand.self,
         ]
     )
-
-    /// The columns of port lists.
-    static let columns = ["number", "state", "gaining", "losing", "hasPIN", "respondBy", "dueAt", "cause", "changedAt"]
 }

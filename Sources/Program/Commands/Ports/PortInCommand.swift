@@ -12,11 +12,11 @@ struct PortInCommand: AsyncParsableCommand {
         abstract: "Port one number or thousands to your carrier, from any carriers, with or without PINs.",
         discussion: """
             The command groups the numbers by carrier and account, says what will happen to each group and where its calls \
-            will go, and places one port or order for each. If a number is not portable, it places nothing unless you \
+            will go, and places one port for each. If a number is not portable, it places nothing unless you \
             pass --leave-out. The exit status is 1 unless every group was placed, or a dry run found no problem.
 
             In a file, a PIN follows its number or range, or is in a column named PIN. Other columns can give each \
-            number its own routing, as in `e164 port order place`. The columns Account Number, Account Name, Billing ZIP \
+            number its own routing, where a blank cell means the values of --lrn and --set. The columns Account Number, Account Name, Billing ZIP \
             and Port Date override the options for their rows. To read another heading as one of those, use an option \
             such as --column Konto=account_number.
 
@@ -30,7 +30,43 @@ struct PortInCommand: AsyncParsableCommand {
             """
     )
 
-    @OptionGroup var draft: PortDraftOptions
+    @Argument(help: ArgumentHelp(NumberArguments.help))
+    var numbers: [String] = []
+
+    @Option(
+        help: ArgumentHelp("Read the numbers from this file, which can be a table or a plain list.", valueName: "file"),
+        completion: .file()
+    )
+    var file: String?
+
+    @OptionGroup var list: PortFileOptions
+
+    @Flag(name: .customLong("with-pin"), help: "Prompt for the customer's PIN.")
+    var withPIN = false
+
+    @Option(
+        help: ArgumentHelp("Read the PIN from this file. Use - for standard input.", valueName: "file"),
+        completion: .file()
+    )
+    var pinFile: String?
+
+    @Option(help: ArgumentHelp("The gaining carrier. Defaults to the API key's carrier.", valueName: "ocn"))
+    var ocn: String?
+
+    @Option(help: ArgumentHelp("Your own reference, such as a purchase order number.", valueName: "text"))
+    var reference: String?
+
+    @OptionGroup(title: "Customer service record (CSR) validation") var details: PortDetailsOptions
+    @OptionGroup(title: PortRoutingOptions.title) var routing: PortRoutingOptions
+
+    @Option(help: ArgumentHelp("Remarks for the losing carrier.", valueName: "text"))
+    var remarks: String?
+
+    @Flag(help: "Skip numbers that are not portable and port the others.")
+    var leaveOut = false
+
+    @Flag(help: "Check the numbers without porting them. The exit status is 1 if any of them is not portable.")
+    var dryRun = false
 
     @Option(
         help: ArgumentHelp(
@@ -58,8 +94,15 @@ struct PortInCommand: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func validate() throws {
-        guard draft.hasNumbers else { throw PortDraftOptions.noNumbers }
-        guard ListedPINs(draft.numbers.joined(separator: ",")).pins.isEmpty else {
+        guard !numbers.isEmpty || file != nil || withPIN || pinFile != nil else {
+            throw ValidationError(
+                "Specify phone numbers, --file, or --with-pin to port every number that a customer's PIN covers."
+            )
+        }
+        guard numbers.isEmpty || file == nil else {
+            throw ValidationError("Specify phone numbers or --file, not both.")
+        }
+        guard ListedPINs(numbers.joined(separator: ",")).pins.isEmpty else {
             throw ValidationError(
                 "Other users of this machine can see arguments, and one of these is a PIN or too short for a number. Give a PIN with --with-pin or in a file."
             )
@@ -79,9 +122,9 @@ struct PortInCommand: AsyncParsableCommand {
             }
             func isRefused(_ report: Model<API.PortInReport>) -> Bool {
                 report.groups.isEmpty || report.groups.contains { $0.problem != nil }
-                    || !report.notPortable.isEmpty && !draft.leaveOut
+                    || !report.notPortable.isEmpty && !leaveOut
             }
-            if !draft.dryRun, draft.pinFile != "-" {
+            if !dryRun, pinFile != "-" {
                 try await confirmation.review("Port these numbers? Their current carriers will lose them.") {
                     let check = try await send(isDryRun: true)
                     guard isRefused(check) else {
@@ -91,31 +134,31 @@ struct PortInCommand: AsyncParsableCommand {
                     throw ExitStatus.refused.code
                 }
             }
-            let report = try await send(isDryRun: draft.dryRun)
-            printer.show(report, isDryRun: draft.dryRun)
-            if isRefused(report) || draft.dryRun && !report.notPortable.isEmpty { throw ExitStatus.refused.code }
+            let report = try await send(isDryRun: dryRun)
+            printer.show(report, isDryRun: dryRun)
+            if isRefused(report) || dryRun && !report.notPortable.isEmpty { throw ExitStatus.refused.code }
         }
     }
 
     private func body(_ client: RegistryClient) async throws -> Model<API.PortInRequest> {
         var body = Model<API.PortInRequest> {
-            ($0[text: \.ocn], $0[text: \.dueAt]) = (draft.ocn, due)
+            ($0[text: \.ocn], $0[text: \.dueAt]) = (ocn, due)
             ($0.reference, $0.remarks, $0.leaveOut, $0.simple) = (
-                draft.reference, draft.remarks, draft.leaveOut, !complex
+                reference, remarks, leaveOut, !complex
             )
             ($0.addCustomer, $0.customerReference) = (addCustomer, customerReference)
-            $0.details = draft.details.model
+            $0.details = details.model
         }
-        (body.routing, body.accounts) = (try draft.routing.model(), try accounts())
-        if !draft.numbers.isEmpty { body.numbers = try NumberArguments.expanded(draft.numbers) }
-        if let path = draft.file {
+        (body.routing, body.accounts) = (try self.routing.model(), try accounts())
+        if !numbers.isEmpty { body.numbers = try NumberArguments.expanded(numbers) }
+        if let path = file {
             let listed = ListedPINs(
-                try draft.list.text(at: path),
-                limit: PortOrderRecord.maximumCount,
-                mapping: try draft.list.mapping()
+                try self.list.text(at: path),
+                limit: PortRecord.maximumCount,
+                mapping: try self.list.mapping()
             )
-            if case .tooMany? = listed.problem { throw PortOrderPrinter.tooManyNumbers }
-            let (list, routing) = try await draft.list.read(
+            if case .tooMany? = listed.problem { throw PortPrinter.tooManyNumbers }
+            let (list, routing) = try await self.list.read(
                 listed.text,
                 from: path,
                 for: .portIn(due: due),
@@ -126,16 +169,16 @@ struct PortInCommand: AsyncParsableCommand {
                 throw FileProblem("\(path): \(error)")
             }
             (body.numbers, body.numberRouting) = (list.texts, routing)
-            if !list.portRows.isEmpty { body.numberDetails = list.portRows.map(Self.details) }
+            if !list.portRows.isEmpty { body.numberDetails = list.portRows.map(Self.model) }
             body.pins = Dictionary(grouping: zip(list.texts, pins), by: \.1).compactMap { pin, rows in
                 pin.map { pin in Model { ($0.numbers, $0.pin) = (rows.map(\.0), pin.text) } }
             }
         }
-        body.pin = try draft.readPIN()
+        if withPIN || pinFile != nil { body.pin = try PortPIN.read(pinFile) }
         return body
     }
 
-    private static func details(_ listed: RoutedNumbers.Row) -> Model<API.NumberDetails> {
+    private static func model(_ listed: RoutedNumbers.Row) -> Model<API.NumberDetails> {
         let details = listed.row.details
         return Model {
             ($0.numbers, $0.dueAt) = (listed.numbers, listed.row.due)

@@ -50,7 +50,7 @@ struct PortInPrinter {
                 "Not portable: \(others.count)" + (others.count > sampleSize ? " (--format csv lists all)" : "")
             )
         }
-        lines += others.prefix(sampleSize).map { "  \($0.number)  \(PortOrderPrinter.text($0.obstacles))" }
+        lines += others.prefix(sampleSize).map { "  \($0.number)  \(PortPrinter.text($0.obstacles))" }
         return lines.map { TextTable.printable($0) }
     }
 
@@ -61,7 +61,7 @@ struct PortInPrinter {
             ("numbers", ranges.joined(separator: ", ") + (runs.count > sampleSize ? ", ..." : ""))
         ]
         if let problem = group.problem {
-            facts.append(("refused", PortOrderPrinter.text([problem])))
+            facts.append(("refused", PortPrinter.text([problem])))
         } else {
             let targets = (group.routing?.reachability ?? []).map(\.uri) + group.routingNumbers.map(\.description)
             let approval =
@@ -89,11 +89,11 @@ struct PortInPrinter {
         let grouped = report.groups.flatMap { group in
             let row = group.json.setting("numbers", .null).setting(
                 "obstacles",
-                .string(PortOrderPrinter.text([group.problem].compactMap(\.self)))
+                .string(PortPrinter.text([group.problem].compactMap(\.self)))
             )
             return group.numbers.map { row.setting("number", .string($0.description)) }
         }
         return grouped
-            + report.notPortable.map { $0.json.setting("obstacles", .string(PortOrderPrinter.text($0.obstacles))) }
+            + report.notPortable.map { $0.json.setting("obstacles", .string(PortPrinter.text($0.obstacles))) }
     }
 }

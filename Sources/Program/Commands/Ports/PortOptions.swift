@@ -1,58 +1,116 @@
 import ArgumentParser
-import Formats
+import FileImport
+import Numbering
+import NumberingLists
 import RegistryClient
 import RegistryContract
 
-/// Options shared by commands that act on one port.
+/// Options of every step of a port.
 struct PortOptions: ParsableArguments {
-    @Argument(help: "The phone number, in any common format.")
-    var number: String
+    @Argument(help: PortOptions.subjectHelp)
+    var subject: String
 
     @OptionGroup var options: ChangeOptions
 
-    /// Performs the step and prints the port.
+    static let subjectHelp: ArgumentHelp = ArgumentHelp(
+        "The phone number in any common format, or the ID that 'e164 port queue' lists.",
+        valueName: "port"
+    )
+
+    static func isID(_ subject: String) -> Bool { Identifier(uuid: subject) != nil }
+
+    static func steps(for subject: String) -> KeyPath<API, PortStepEndpoints> {
+        isID(subject) ? \.ports.byID : \.ports.byNumber
+    }
+
+    /// Reads a reversal, or returns `nil` if the subject is anything else.
+    static func reversal(_ subject: String, _ client: RegistryClient) async -> Model<API.PortReversal>? {
+        isID(subject) ? try? await client.v1.portReversals.show(subject) : nil
+    }
+
+    func show(_ client: RegistryClient) async throws -> Model<API.PortStatus> {
+        try await client.v1[dynamicMember: Self.steps(for: subject).appending(path: \.show)](subject)
+    }
+
+    /// Takes the step and prints the port.
     func run<Input>(
-        _ step: KeyPath<PortEndpoints, PortEndpoints.Step<Input>>,
+        _ step: KeyPath<PortStepEndpoints, PortStepEndpoints.Step<Input>>,
         asking question: String? = nil,
         _ fill: (inout Model<Input>) -> Void = { _ in }
     ) async throws {
         try await options.run { client in
-            let call = client.v1.ports[dynamicMember: step]
-            let status = try await options.send(call, number, asking: question, fill)
-            PortOptions.show(status, options.output)
+            let call = client.v1[dynamicMember: Self.steps(for: subject).appending(path: step)]
+            let status = try await options.send(call, subject, asking: question, fill)
+            PortPrinter(output: options.output).show(status)
+            guard let open = status.counts?.unanswered, open > 0, open < status.numbers?.count ?? 0,
+                !options.output.quiet
+            else { return }
+            let outcome: String =
+                status.silence == .approves ? "auto-approved if the request names their account" : "not ported"
+            Terminal.say(
+                "Numbers that still await the losing carrier's answer: \(open). Without one, they are \(outcome)."
+            )
         }
     }
 
-    /// Prints the port and its number, or the full response in JSON format.
-    static func show(_ status: Model<API.PortStatus>, _ output: OutputOptions) {
-        let printer = RecordPrinter("number", columns: PortCommand.columns, output)
-        guard output.format != .json else { return printer.show(status) }
-        // Include the local times, so the reader can see which time zone a deadline is in.
-        let extras = ["warnings"] + (output.format == .table ? ["verdict", "verdictDetail"] : [])
-        let local = (status.json.members ?? []).filter { $0.name.hasSuffix("Local") || extras.contains($0.name) }
-        let routing = status.number.port?.routing
-        // The carrier's default LRN would only confuse a reader if the port has its own.
-        let hidden = ["routing"] + (output.format == .table && routing?.routingNumber != nil ? ["routingNumber"] : [])
-        let members = (row(status.number).members ?? []).filter { !hidden.contains($0.name) }
-        printer.show(.object(members + local + (routing?.flattened ?? [])))
-        PortConversationPrinter.show(status.conversation, status.otherDesk, output)
-    }
-
-    /// Flattens a number and its port into one record.
-    static func row(_ number: Model<API.Number>) -> JSONValue {
-        let port = number.port?.json.members ?? []
-        return .object(
-            [.init("number", number[json: \.number] ?? .null), .init("ocn", number[json: \.ocn] ?? .null)] + port
-        )
+    /// Answers a request to reverse a port. Returns `false` if the subject is none.
+    func answersReversal(
+        _ step: KeyPath<PortReversalEndpoints, PortReversalEndpoints.Step>,
+        asking question: String? = nil
+    ) async throws -> Bool {
+        var isReversal: Bool = false
+        guard Self.isID(subject) else { return false }
+        try await options.client.run { isReversal = await Self.reversal(subject, $0) != nil }
+        guard isReversal else { return false }
+        try await options.run { client in
+            let reversal = try await options.send(
+                client.v1.portReversals[dynamicMember: step],
+                subject,
+                asking: question
+            )
+            try PortReversalCommand.show(reversal, options.output)
+        }
+        return true
     }
 }
 
-extension Model<API.PortFilter> {
-    init(isLosing: Bool, isEnded: Bool, ocn: String?) {
-        self.init {
-            $0.side = isLosing ? .losing : .gaining
-            if isEnded { $0.ended = true }
-            $0[text: \.ocn] = ocn
+/// Options of the steps that can apply to some of a port's numbers.
+struct PortSelectionOptions: ParsableArguments {
+    @Option(
+        name: .customLong("number"),
+        help: ArgumentHelp("Apply the command only to this number of the port. Can be repeated.", valueName: "number")
+    )
+    var numbers: [String] = []
+
+    @Option(
+        help: ArgumentHelp("Apply the command only to the numbers in this file.", valueName: "file"),
+        completion: .file()
+    )
+    var file: String?
+
+    @OptionGroup var list: NumberFileOptions
+
+    @Option(help: ArgumentHelp("Remarks for the other carrier.", valueName: "text"))
+    var remarks: String?
+
+    func validate() throws {
+        guard numbers.isEmpty || file == nil else { throw ValidationError("Specify --number or --file, not both.") }
+    }
+
+    func refuseNumbers(with flag: String) throws {
+        guard numbers.isEmpty, file == nil else {
+            throw ValidationError("\(flag) can't be combined with --number or --file.")
         }
+    }
+
+    func model() throws -> Model<API.PortSelection> {
+        var chosen: [String] = try NumberArguments.expanded(numbers)
+        if let file {
+            var reader = try list.open(file, for: .order)
+            chosen = try reader.next(atMost: PortRecord.maximumCount + 1)
+            guard !chosen.isEmpty else { throw PortPrinter.noNumbers }
+            guard chosen.count <= PortRecord.maximumCount else { throw PortPrinter.tooManyNumbers }
+        }
+        return Model { ($0.numbers, $0.remarks) = (chosen.isEmpty ? nil : chosen, remarks) }
     }
 }

@@ -6,11 +6,10 @@ import RegistryContract
 struct PortQueueCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "queue",
-        abstract: "List your port-ins and port-outs, single or in orders, with what needs you first.",
+        abstract: "List your port-ins and port-outs, with what needs you first.",
         discussion: """
             The column task says what you have to do by the deadline, and verdict says how a port-out compares with your \
-            customers. Pass the id of a port or an order to commands such as 'e164 port show' and 'e164 port approve', and \
-            that of a reversal to 'e164 port reversal approve'.
+            customers. Pass the id to commands such as 'e164 port show' and 'e164 port approve'.
 
             The list is read from a single node, so it may be slightly out of date.
 
@@ -35,12 +34,16 @@ struct PortQueueCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("The carrier whose queue to list. Defaults to the API key's carrier.", valueName: "ocn"))
     var ocn: String?
 
+    @Option(help: ArgumentHelp("List only port-ins (gaining) or port-outs (losing).", valueName: "side"))
+    var side: String?
+
     @OptionGroup var list: PagedListOptions
 
     func run() async throws {
         try await list.client.run { client in
             let pages = client.v1.ports.queue.pages(limit: list.length.count(for: list.output)) {
                 $0[text: \.view] = view
+                $0[text: \.side] = side
                 $0[text: \.ocn] = ocn
             }
             var isComplete = true
@@ -50,8 +53,7 @@ struct PortQueueCommand: AsyncParsableCommand {
             )
             guard !isComplete else { return }
             throw ExitStatus.refused.error(
-                "There are too many ports, so this list has only the most urgent and the most recent. "
-                    + "'e164 port list' and 'e164 port order list' have them all."
+                "The queue changed too much while it was being listed. Run the command again."
             )
         }
     }

@@ -27,13 +27,6 @@ struct PortRoutingOptions: ParsableArguments {
 
     var isEmpty: Bool { lrn == nil && assignments.isEmpty && clear.isEmpty }
 
-    /// Whether the options give the number an LRN or a SIP address.
-    var givesRoute: Bool {
-        (try? values())?.contains {
-            $0 == .routingNumber && !$1.isEmpty || $0 == .reachability && $1.lowercased().contains("sip")
-        } ?? false
-    }
-
     /// Checks the values here, so that a typo is reported before the user is asked for a PIN.
     func validate() throws {
         var values = Dictionary(uniqueKeysWithValues: try values().map { ($0.key.name, $0.value) })

@@ -10,7 +10,10 @@ struct PortTransfer: AsyncParsableCommand {
         example: "e164 port transfer +12125550123 --to 073H"
     )
 
-    @OptionGroup var port: PortOptions
+    @Argument(help: "The phone number, in any common format.")
+    var number: String
+
+    @OptionGroup var options: ChangeOptions
 
     @Option(
         help: ArgumentHelp("The gaining carrier, which must have agreed with --subscriber-ports.", valueName: "ocn")
@@ -18,7 +21,12 @@ struct PortTransfer: AsyncParsableCommand {
     var to: String
 
     func run() async throws {
-        let question = "Transfer \(port.number) to \(to)? Its current carrier will lose it."
-        try await port.run(\.handOver, asking: question) { $0[text: \.ocn] = to }
+        let question = "Transfer \(number) to \(to)? Its current carrier will lose it."
+        try await options.run { client in
+            let status = try await options.send(client.v1.ports.handOver, number, asking: question) {
+                $0[text: \.ocn] = to
+            }
+            PortPrinter(output: options.output).show(status)
+        }
     }
 }

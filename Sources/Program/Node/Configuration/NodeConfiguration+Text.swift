@@ -88,7 +88,7 @@ extension NodeConfiguration {
               \(policy.routeByBlock.map { "routeByBlock: \($0)" } ?? "#routeByBlock: true")
               # ^ false answers "not found" for numbers that are not recorded as in use
 
-            # Porting rules. See docs/concepts/PORTING.md.
+            # Porting rules. See docs/reference/PORT-RULES.md.
             \(Self.section("porting", porting) ?? "#porting:")
             #  pinDays: 7
             #  chosenPINs: false           # let subscribers choose a PIN of 6 to 12 digits

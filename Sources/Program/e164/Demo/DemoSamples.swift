@@ -181,7 +181,7 @@ struct DemoSamples {
             try await requestPort(from: single, to: gaining)
             try await act(as: gaining) { client in
                 let inTenDays = Date().addingTimeInterval(10 * 86_400).timeIntervalSince1970
-                _ = try await client.v1.portOrders.place {
+                _ = try await client.v1.ports.portIn {
                     $0.numbers = numbers(10, of: many)
                     $0.dueAt = Timestamp(millisecondsSinceEpoch: UInt64(inTenDays / 3_600) * 3_600_000)
                     $0.reference = "PON-\(many.account)"
@@ -191,7 +191,7 @@ struct DemoSamples {
         }
         let mobiles = numbers(2, of: Self.couriers)
         try await requestPort(from: Self.couriers, to: country.losing.ocn)
-        try await act(as: country.wireless.ocn) { _ = try await $0.v1.ports.approve(mobiles[0]) }
+        try await act(as: country.wireless.ocn) { _ = try await $0.v1.ports.byNumber.approve(mobiles[0]) }
         try await act(as: country.wireless.ocn) { client in
             _ = try await client.v1.ports.handOver(mobiles[1]) { $0[text: \.ocn] = country.gaining.ocn }
         }

@@ -1581,6 +1581,37 @@ nonisolated struct WirePort: @unchecked Sendable {
   /// Clears the value of `verdictBy`. Subsequent reads from it will return its default value.
   mutating func clearVerdictBy() {_uniqueStorage()._verdictBy = nil}
 
+  /// The gaining carrier has named the due date, so an approval can't bring it forward.
+  var hasChosenDate_p: Bool {
+    get {_storage._hasChosenDate_p}
+    set {_uniqueStorage()._hasChosenDate_p = newValue}
+  }
+
+  /// The end of a PIN's hold period. Absent: the due date.
+  var coolsUntil: UInt64 {
+    get {_storage._coolsUntil ?? 0}
+    set {_uniqueStorage()._coolsUntil = newValue}
+  }
+  /// Returns true if `coolsUntil` has been explicitly set.
+  var hasCoolsUntil: Bool {_storage._coolsUntil != nil}
+  /// Clears the value of `coolsUntil`. Subsequent reads from it will return its default value.
+  mutating func clearCoolsUntil() {_uniqueStorage()._coolsUntil = nil}
+
+  var resubmittedAt: UInt64 {
+    get {_storage._resubmittedAt ?? 0}
+    set {_uniqueStorage()._resubmittedAt = newValue}
+  }
+  /// Returns true if `resubmittedAt` has been explicitly set.
+  var hasResubmittedAt: Bool {_storage._resubmittedAt != nil}
+  /// Clears the value of `resubmittedAt`. Subsequent reads from it will return its default value.
+  mutating func clearResubmittedAt() {_uniqueStorage()._resubmittedAt = nil}
+
+  /// 16 bytes, the same for all ports that one list has started.
+  var list: Data {
+    get {_storage._list}
+    set {_uniqueStorage()._list = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -2105,6 +2136,40 @@ nonisolated struct WirePortOrder: @unchecked Sendable {
   /// Clears the value of `verdictBy`. Subsequent reads from it will return its default value.
   mutating func clearVerdictBy() {_uniqueStorage()._verdictBy = nil}
 
+  /// Equal to due_at, unless the gaining carrier has named that.
+  var defaultDueAt: UInt64 {
+    get {_storage._defaultDueAt ?? 0}
+    set {_uniqueStorage()._defaultDueAt = newValue}
+  }
+  /// Returns true if `defaultDueAt` has been explicitly set.
+  var hasDefaultDueAt: Bool {_storage._defaultDueAt != nil}
+  /// Clears the value of `defaultDueAt`. Subsequent reads from it will return its default value.
+  mutating func clearDefaultDueAt() {_uniqueStorage()._defaultDueAt = nil}
+
+  var conflictCause: WirePort.Cause {
+    get {_storage._conflictCause}
+    set {_uniqueStorage()._conflictCause = newValue}
+  }
+
+  var conflictUntil: UInt64 {
+    get {_storage._conflictUntil ?? 0}
+    set {_uniqueStorage()._conflictUntil = newValue}
+  }
+  /// Returns true if `conflictUntil` has been explicitly set.
+  var hasConflictUntil: Bool {_storage._conflictUntil != nil}
+  /// Clears the value of `conflictUntil`. Subsequent reads from it will return its default value.
+  mutating func clearConflictUntil() {_uniqueStorage()._conflictUntil = nil}
+
+  var wasDisputed: Bool {
+    get {_storage._wasDisputed}
+    set {_uniqueStorage()._wasDisputed = newValue}
+  }
+
+  var list: Data {
+    get {_storage._list}
+    set {_uniqueStorage()._list = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -2117,6 +2182,7 @@ nonisolated struct WirePortOrder: @unchecked Sendable {
     case rejected // = 5
     case cancelled // = 6
     case expired // = 7
+    case conflict // = 8
     case UNRECOGNIZED(Int)
 
     init() {
@@ -2133,6 +2199,7 @@ nonisolated struct WirePortOrder: @unchecked Sendable {
       case 5: self = .rejected
       case 6: self = .cancelled
       case 7: self = .expired
+      case 8: self = .conflict
       default: self = .UNRECOGNIZED(rawValue)
       }
     }
@@ -2147,6 +2214,7 @@ nonisolated struct WirePortOrder: @unchecked Sendable {
       case .rejected: return 5
       case .cancelled: return 6
       case .expired: return 7
+      case .conflict: return 8
       case .UNRECOGNIZED(let i): return i
       }
     }
@@ -2161,6 +2229,7 @@ nonisolated struct WirePortOrder: @unchecked Sendable {
       .rejected,
       .cancelled,
       .expired,
+      .conflict,
     ]
 
   }
@@ -5662,7 +5731,7 @@ nonisolated extension WirePortProtection: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Port"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}state\0\u{1}gaining\0\u{1}losing\0\u{3}has_pin\0\u{3}requested_at\0\u{3}respond_by\0\u{3}due_at\0\u{3}conflict_until\0\u{1}silence\0\u{3}approved_at\0\u{1}cause\0\u{3}was_disputed\0\u{3}changed_at\0\u{3}changed_by\0\u{3}cancelled_in\0\u{2}A\u{1}order\0\u{1}details\0\u{3}former_cause\0\u{3}is_dismissed\0\u{3}order_reschedulings\0\u{3}is_not_simple\0\u{1}routing\0\u{3}did_set_caller_name\0\u{3}proposed_due_at\0\u{3}stoppable_until\0\u{3}unrouted_from\0\u{3}verdict_by\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}state\0\u{1}gaining\0\u{1}losing\0\u{3}has_pin\0\u{3}requested_at\0\u{3}respond_by\0\u{3}due_at\0\u{3}conflict_until\0\u{1}silence\0\u{3}approved_at\0\u{1}cause\0\u{3}was_disputed\0\u{3}changed_at\0\u{3}changed_by\0\u{3}cancelled_in\0\u{2}A\u{1}order\0\u{1}details\0\u{3}former_cause\0\u{3}is_dismissed\0\u{3}order_reschedulings\0\u{3}is_not_simple\0\u{1}routing\0\u{3}did_set_caller_name\0\u{3}proposed_due_at\0\u{3}stoppable_until\0\u{3}unrouted_from\0\u{3}verdict_by\0\u{3}has_chosen_date\0\u{3}cools_until\0\u{3}resubmitted_at\0\u{1}list\0")
 
   fileprivate class _StorageClass {
     var _state: WirePort.State = .idle
@@ -5692,6 +5761,10 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
     var _stoppableUntil: UInt64? = nil
     var _unroutedFrom: UInt64? = nil
     var _verdictBy: UInt64? = nil
+    var _hasChosenDate_p: Bool = false
+    var _coolsUntil: UInt64? = nil
+    var _resubmittedAt: UInt64? = nil
+    var _list: Data = Data()
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -5729,6 +5802,10 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       _stoppableUntil = source._stoppableUntil
       _unroutedFrom = source._unroutedFrom
       _verdictBy = source._verdictBy
+      _hasChosenDate_p = source._hasChosenDate_p
+      _coolsUntil = source._coolsUntil
+      _resubmittedAt = source._resubmittedAt
+      _list = source._list
     }
   }
 
@@ -5774,6 +5851,10 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
         case 89: try { try decoder.decodeSingularUInt64Field(value: &_storage._stoppableUntil) }()
         case 90: try { try decoder.decodeSingularUInt64Field(value: &_storage._unroutedFrom) }()
         case 91: try { try decoder.decodeSingularUInt64Field(value: &_storage._verdictBy) }()
+        case 92: try { try decoder.decodeSingularBoolField(value: &_storage._hasChosenDate_p) }()
+        case 93: try { try decoder.decodeSingularUInt64Field(value: &_storage._coolsUntil) }()
+        case 94: try { try decoder.decodeSingularUInt64Field(value: &_storage._resubmittedAt) }()
+        case 95: try { try decoder.decodeSingularBytesField(value: &_storage._list) }()
         default: break
         }
       }
@@ -5867,6 +5948,18 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       try { if let v = _storage._verdictBy {
         try visitor.visitSingularUInt64Field(value: v, fieldNumber: 91)
       } }()
+      if _storage._hasChosenDate_p != false {
+        try visitor.visitSingularBoolField(value: _storage._hasChosenDate_p, fieldNumber: 92)
+      }
+      try { if let v = _storage._coolsUntil {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 93)
+      } }()
+      try { if let v = _storage._resubmittedAt {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 94)
+      } }()
+      if !_storage._list.isEmpty {
+        try visitor.visitSingularBytesField(value: _storage._list, fieldNumber: 95)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -5903,6 +5996,10 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
         if _storage._stoppableUntil != rhs_storage._stoppableUntil {return false}
         if _storage._unroutedFrom != rhs_storage._unroutedFrom {return false}
         if _storage._verdictBy != rhs_storage._verdictBy {return false}
+        if _storage._hasChosenDate_p != rhs_storage._hasChosenDate_p {return false}
+        if _storage._coolsUntil != rhs_storage._coolsUntil {return false}
+        if _storage._resubmittedAt != rhs_storage._resubmittedAt {return false}
+        if _storage._list != rhs_storage._list {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -6084,7 +6181,7 @@ nonisolated extension WirePortDetails.Remark: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".PortOrder"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}gaining\0\u{1}losing\0\u{1}state\0\u{1}asked\0\u{1}agreed\0\u{1}removals\0\u{1}reference\0\u{1}details\0\u{1}remarks\0\u{1}answer\0\u{3}placed_at\0\u{3}respond_by\0\u{3}due_at\0\u{1}silence\0\u{3}changed_at\0\u{3}changed_by\0\u{3}has_loose_ends\0\u{1}pin\0\u{1}corrects\0\u{3}is_dismissed\0\u{1}reschedulings\0\u{1}routing\0\u{3}routing_columns\0\u{3}has_idle_numbers\0\u{3}proposed_due_at\0\u{3}proposed_in\0\u{4}\u{2}stoppable_until\0\u{3}stoppable_for\0\u{3}unrouted_from\0\u{3}verdict_by\0\u{c}\u{1e}\u{1}")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}gaining\0\u{1}losing\0\u{1}state\0\u{1}asked\0\u{1}agreed\0\u{1}removals\0\u{1}reference\0\u{1}details\0\u{1}remarks\0\u{1}answer\0\u{3}placed_at\0\u{3}respond_by\0\u{3}due_at\0\u{1}silence\0\u{3}changed_at\0\u{3}changed_by\0\u{3}has_loose_ends\0\u{1}pin\0\u{1}corrects\0\u{3}is_dismissed\0\u{1}reschedulings\0\u{1}routing\0\u{3}routing_columns\0\u{3}has_idle_numbers\0\u{3}proposed_due_at\0\u{3}proposed_in\0\u{4}\u{2}stoppable_until\0\u{3}stoppable_for\0\u{3}unrouted_from\0\u{3}verdict_by\0\u{3}default_due_at\0\u{3}conflict_cause\0\u{3}conflict_until\0\u{3}was_disputed\0\u{1}list\0\u{c}\u{1e}\u{1}")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -6120,6 +6217,11 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
     var _stoppableFor: UInt64? = nil
     var _unroutedFrom: UInt64? = nil
     var _verdictBy: UInt64? = nil
+    var _defaultDueAt: UInt64? = nil
+    var _conflictCause: WirePort.Cause = .none
+    var _conflictUntil: UInt64? = nil
+    var _wasDisputed: Bool = false
+    var _list: Data = Data()
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -6163,6 +6265,11 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
       _stoppableFor = source._stoppableFor
       _unroutedFrom = source._unroutedFrom
       _verdictBy = source._verdictBy
+      _defaultDueAt = source._defaultDueAt
+      _conflictCause = source._conflictCause
+      _conflictUntil = source._conflictUntil
+      _wasDisputed = source._wasDisputed
+      _list = source._list
     }
   }
 
@@ -6214,6 +6321,11 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
         case 32: try { try decoder.decodeSingularUInt64Field(value: &_storage._stoppableFor) }()
         case 33: try { try decoder.decodeSingularUInt64Field(value: &_storage._unroutedFrom) }()
         case 34: try { try decoder.decodeSingularUInt64Field(value: &_storage._verdictBy) }()
+        case 35: try { try decoder.decodeSingularUInt64Field(value: &_storage._defaultDueAt) }()
+        case 36: try { try decoder.decodeSingularEnumField(value: &_storage._conflictCause) }()
+        case 37: try { try decoder.decodeSingularUInt64Field(value: &_storage._conflictUntil) }()
+        case 38: try { try decoder.decodeSingularBoolField(value: &_storage._wasDisputed) }()
+        case 39: try { try decoder.decodeSingularBytesField(value: &_storage._list) }()
         default: break
         }
       }
@@ -6325,6 +6437,21 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
       try { if let v = _storage._verdictBy {
         try visitor.visitSingularUInt64Field(value: v, fieldNumber: 34)
       } }()
+      try { if let v = _storage._defaultDueAt {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 35)
+      } }()
+      if _storage._conflictCause != .none {
+        try visitor.visitSingularEnumField(value: _storage._conflictCause, fieldNumber: 36)
+      }
+      try { if let v = _storage._conflictUntil {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 37)
+      } }()
+      if _storage._wasDisputed != false {
+        try visitor.visitSingularBoolField(value: _storage._wasDisputed, fieldNumber: 38)
+      }
+      if !_storage._list.isEmpty {
+        try visitor.visitSingularBytesField(value: _storage._list, fieldNumber: 39)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -6367,6 +6494,11 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
         if _storage._stoppableFor != rhs_storage._stoppableFor {return false}
         if _storage._unroutedFrom != rhs_storage._unroutedFrom {return false}
         if _storage._verdictBy != rhs_storage._verdictBy {return false}
+        if _storage._defaultDueAt != rhs_storage._defaultDueAt {return false}
+        if _storage._conflictCause != rhs_storage._conflictCause {return false}
+        if _storage._conflictUntil != rhs_storage._conflictUntil {return false}
+        if _storage._wasDisputed != rhs_storage._wasDisputed {return false}
+        if _storage._list != rhs_storage._list {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -6377,7 +6509,7 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
 }
 
 nonisolated extension WirePortOrder.State: SwiftProtobuf._ProtoNameProviding {
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0PLACING\0\u{1}REQUESTED\0\u{1}APPROVED\0\u{1}MOVING\0\u{1}COMPLETED\0\u{1}REJECTED\0\u{1}CANCELLED\0\u{1}EXPIRED\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0PLACING\0\u{1}REQUESTED\0\u{1}APPROVED\0\u{1}MOVING\0\u{1}COMPLETED\0\u{1}REJECTED\0\u{1}CANCELLED\0\u{1}EXPIRED\0\u{1}CONFLICT\0")
 }
 
 nonisolated extension WirePortOrder.Removal: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

@@ -45,7 +45,7 @@ extension World {
         let chosen = someNumbers()
         let sides = [rival(for: chosen[0]), oracle.carrier(of: chosen[0])]
         let order: Fields = ["ocn": sides[0] ?? "", "numbers": chosen, "leaveOut": true, "dueAt": time(in: Time.hour)]
-        guard let id = try await send(Request("POST /v1/port-orders", body: order), as: staff(of: sides[0]))["id"]
+        guard let id = try await send(Request("POST /v1/port-ins", body: order), as: staff(of: sides[0])).order
         else {
             return
         }
@@ -62,8 +62,8 @@ extension World {
             return
         }
         if chance(10) { try await wait(pick([Time.day, 8 * Time.day])) }
-        let verb = pick(["approve", "approve", "approve", "decline", "withdraw"])
-        let side = (verb == "withdraw") == chance(85) ? sides[0] : sides[1]
+        let verb = pick(["approve", "approve", "approve", "reject", "cancel"])
+        let side = (verb == "cancel") == chance(85) ? sides[0] : sides[1]
         try await send(Request("POST /v1/port-reversals/{id}/" + verb, id), as: staff(of: side))
         if chance(30) {
             try await send(Request("POST /v1/port-reversals/{id}/approve", id), as: staff(of: pick(sides)))

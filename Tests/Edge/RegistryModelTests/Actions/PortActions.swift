@@ -80,12 +80,15 @@ extension World {
 
     private func portSeveral() async throws {
         let chosen = someNumbers()
-        let ports = chosen.map { number -> Fields in
-            guard chance(70), let pin = pin(for: number) else { return ["number": number] }
-            return ["number": number, "pin": pin]
+        let pins = chosen.compactMap { number -> Fields? in
+            guard chance(70), let pin = pin(for: number) else { return nil }
+            return ["numbers": [number], "pin": pin]
         }
         let gaining = rival(for: chosen[0])
-        try await send(Request("POST /v1/ports", body: ["ocn": gaining, "ports": ports]), as: staff(of: gaining))
+        try await send(
+            Request("POST /v1/port-ins", body: ["ocn": gaining, "numbers": chosen, "pins": pins, "leaveOut": true]),
+            as: staff(of: gaining)
+        )
     }
 
     private func handOver() async throws {
@@ -100,7 +103,7 @@ extension World {
         let port = oracle.numbers[number]?.port
         let verbs =
             port?.stop == nil
-            ? ["approve", "approve", "reject", "dispute", "cancel"] : ["restore", "resubmit", "approve"]
+            ? ["approve", "approve", "reject", "dispute", "cancel"] : ["resubmit", "resubmit", "approve"]
         let verb = pick(verbs)
         var body: Fields = [:]
         var client = holder(of: number)
@@ -120,8 +123,8 @@ extension World {
 
         // Somebody tries to revive the port that just ended, sometimes after the number got another owner.
         if chance(30) { try await changeCustomer(of: number) }
-        let revival = Request(root + (verb == "cancel" ? "restore" : "resubmit"), number)
-        try await send(revival, as: verb == "cancel" && chance(70) ? client : staff(of: port?.gaining))
+        let revival = Request(root + "resubmit", number)
+        try await send(revival, as: verb == "cancel" && chance(20) ? client : staff(of: port?.gaining))
     }
 
     /// A customer looks at, stops, locks or unlocks all of its numbers at once.
@@ -150,7 +153,7 @@ extension World {
         if chance(50) { body.merge(orderRouting(of: chosen, at: gaining)) { $1 } }
         if chance(45) { body["pin"] = pin(for: chosen[0]) }
         if body["pin"] == nil || chance(50) { body["numbers"] = chosen }
-        try await send(Request("POST /v1/port-orders", body: body), as: staff(of: gaining))
+        try await send(Request("POST /v1/port-ins", body: body), as: staff(of: gaining))
     }
 
     private func portIn() async throws {
@@ -181,8 +184,8 @@ extension World {
         }
         let (agreed, earlier) = (time(in: 8 * Time.day), time(in: pick([Time.hour, 2 * Time.day])))
         let body: Fields = ["ocn": gaining, "numbers": chosen, "leaveOut": true, "dueAt": agreed, "accountNumber": "7"]
-        let order = try await send(Request("POST /v1/port-orders", body: body), as: staff(of: gaining))
-        guard let id = order["id"], let losing = order["losing"] else { return }
+        let order = try await send(Request("POST /v1/port-ins", body: body), as: staff(of: gaining))
+        guard case (let id?, let losing, _, _)? = order.groups.first else { return }
         let matching = chosen.filter { oracle.numbers[$0]?.facts.fields.contains("7") == true }
         let steps: [(verb: String, body: Fields, carrier: String)] = [
             ("approve", ["numbers": chance(70) ? matching : [chosen[0]]], losing),
@@ -204,16 +207,18 @@ extension World {
     private func answerPortOrder() async throws {
         guard let order = recent(memory.portOrders), !order.numbers.isEmpty else { return }
         let number = pick(order.numbers)
-        let verb = pick(["approve", "approve", "reject", "cancel", "cancel", "move"])
+        let verb = pick(["approve", "approve", "approve", "reject", "cancel", "cancel", "move", "dispute", "resubmit"])
         var body: Fields = chance(50) ? ["remarks": mark(.portDetail)] : [:]
         var client = staff(of: chance(85) ? order.losing : order.gaining)
         switch verb {
         case "reject": body["cause"] = pick(["not-authorised", "account-number-mismatch"])
         case "cancel": client = chance(50) ? owner(of: number) : staff(of: pick([order.gaining, order.losing]))
+        case "dispute": body["cause"] = pick(["general", "not-confirmed"])
+        case "resubmit": client = staff(of: chance(85) ? order.gaining : order.losing)
         case "move": (body["dueAt"], client) = (dueTime(), staff(of: chance(70) ? order.gaining : order.losing))
         default: break
         }
-        if verb != "move", chance(65) { body["numbers"] = [number] }
+        if verb != "move", chance(verb == "dispute" ? 25 : 65) { body["numbers"] = [number] }
         try await send(Request("POST /v1/port-orders/{id}/" + verb, order.id, body: body), as: client)
     }
 }

@@ -43,10 +43,10 @@ extension World {
         let dates = [Time.hour, 30 * Time.hour, 8 * Time.day].map { time(in: $0) }
         let request =
             isOrder
-            ? Request("POST /v1/port-orders", body: ["ocn": gaining, "numbers": [number], "dueAt": dates[2]])
+            ? Request("POST /v1/port-ins", body: ["ocn": gaining, "numbers": [number], "dueAt": dates[2]])
             : Request("POST /v1/numbers/{number}/port", number, body: ["ocn": gaining])
         let placed = try await send(request, as: staff(of: gaining))
-        guard placed.isSuccess, let subject = isOrder ? placed["id"] : number else { return }
+        guard placed.isSuccess, let subject = isOrder ? placed.order : number else { return }
         let (losing, root, date) = (oracle.carrier(of: number), isOrder ? Self.orderRoot : Self.singleRoot, pick(dates))
         let steps: [(verb: String, body: Fields, carrier: String?)] = [
             ("remark", ["text": mark(.portDetail)], losing), ("correct", ["name": mark(.portDetail)], gaining),

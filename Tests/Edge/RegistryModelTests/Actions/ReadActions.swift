@@ -74,14 +74,13 @@ extension World {
 
     private func reads(ofCarrier carrier: String) -> [Request] {
         let ocn = "ocn=" + carrier
-        let ports = [ocn, "side=" + pick(["gaining", "losing"]), "ended=\(chance(50))"]
+        let ports = [ocn, "side=" + pick(["gaining", "losing"]), "view=" + pick(["open", "closed"])]
         return [
             Request("GET /v1/numbers"),
             Request("GET /v1/numbers", query: [ocn]),
             Request("GET /v1/numbers", query: [ocn, "asOf=" + time(in: -pick([Time.hour, 5 * Time.day]))]),
             Request("GET /v1/numbers/export", query: [ocn, "format=" + pick(["csv", "ndjson"])]),
-            Request("GET /v1/ports", query: ports),
-            Request("GET /v1/port-orders", query: ports),
+            Request("GET /v1/port-queue", query: ports),
             Request("GET /v1/port-queue", query: [ocn, "view=all"]),
             Request("GET /v1/customers"),
             Request("GET /v1/accounts"),

@@ -8,11 +8,6 @@ extension Estate {
         try await aimAtPortOrders()
         try await aimAtAmendments()
         try await aimAtNewPorts()
-        for route in ["GET /v1/ports", "GET /v1/port-orders"] {
-            add(.harmful, Request(route, query: ["ocn=" + victim.ocn, "side=losing"]))
-            add(.plain, Request(route), Request(route, query: ["ended=true"]))
-            add(.plain, Request(route, query: ["ocn=" + own.ocn, "side=losing"]))
-        }
         let queue = "GET /v1/port-queue"
         add(.harmful, Request(queue, query: ["ocn=" + victim.ocn, "view=all"]))
         add(.plain, Request(queue), Request(queue, query: ["view=all"]), Request(queue, query: ["ocn=" + own.ocn]))
@@ -44,7 +39,11 @@ extension Estate {
         var body = terms(from: losing, to: gaining, isOrder: true)
         body["numbers"] = [try await number(of: losing, mayLeave: gaining.node == own.node)]
         body["dueAt"] = now.adding(milliseconds: hours * Time.hour).description
-        return try await manage(gaining, Request("POST /v1/port-orders", body: body))
+        return try await placeOrder(gaining, body)
+    }
+
+    func placeOrder(_ gaining: Carrier, _ body: Fields) async throws -> String {
+        try await manageReply(gaining, Request("POST /v1/port-ins", body: body)).order ?? ""
     }
 
     private func step(_ verb: String, _ order: String, _ body: Fields = [:]) -> Request {
@@ -110,9 +109,9 @@ extension Estate {
             try await manage(losing, post("port/reverse", try await portedNumber(from: losing, to: gaining), [:]))
         }
         let root = "/v1/port-reversals/{id}"
-        for verb in ["approve", "decline", "withdraw"] {
-            let kind: Trespass.Kind = verb == "withdraw" ? .plain : .harmful
-            let (theirs, isRequester) = (try await reversal(by: victim, of: partner), verb != "withdraw")
+        for verb in ["approve", "reject", "cancel"] {
+            let kind: Trespass.Kind = verb == "cancel" ? .plain : .harmful
+            let (theirs, isRequester) = (try await reversal(by: victim, of: partner), verb != "cancel")
             // The rival is a party, and answers in the other's place.
             let shared = try await reversal(by: isRequester ? own : victim, of: isRequester ? victim : own)
             add(kind, Request("POST \(root)/\(verb)", theirs), Request("POST \(root)/\(verb)", shared))
@@ -134,14 +133,14 @@ extension Estate {
             add(.harmful, post("port/" + verb, try await pendingPort(from: victim, to: partner), body))
         }
         let canceled = try await pendingPort(from: victim, to: partner)
-        // Only the party that canceled a port can restore it.
+
         try await administer(partner, post("port/cancel", canceled))
         let rejected = try await pendingPort(from: victim, to: partner)
         try await manage(
             victim,
             post("port/reject", rejected, ["cause": "account-number-mismatch", "remarks": mark("port")])
         )
-        add(.harmful, post("port/restore", canceled), post("port/resubmit", rejected, ["accountNumber": "1"]))
+        add(.harmful, post("port/resubmit", canceled), post("port/resubmit", rejected, ["accountNumber": "1"]))
         add(.harmful, Request("GET /v1/numbers/{number}/port", rejected))
         aimReads(at: rejected)
 
@@ -172,7 +171,8 @@ extension Estate {
         add(.harmful, step("reject", try await portOrder(from: victim, to: partner), ["cause": "not-authorised"]))
         let ended = try await portOrder(from: partner, to: victim)
         try await manage(victim, step("cancel", ended))
-        add(.harmful, step("erase", ended))
+        add(.harmful, step("resubmit", ended), step("erase", ended))
+        add(.harmful, step("dispute", try await portOrder(from: victim, to: partner), ["cause": "general"]))
         let (incoming, outgoing) = (
             try await portOrder(from: victim, to: own), try await portOrder(from: own, to: victim)
         )
@@ -196,8 +196,8 @@ extension Estate {
             add(
                 ocn == own.ocn ? .plain : .harmful,
                 post("port", numbers[0], ["ocn": ocn]),
-                Request("POST /v1/ports", body: ["ocn": ocn, "ports": [["number": numbers[1]]]]),
-                Request("POST /v1/port-orders", body: ["ocn": ocn, "numbers": [numbers[2]], "dueAt": due]),
+
+                Request("POST /v1/port-ins", body: ["ocn": ocn, "numbers": [numbers[2]], "dueAt": due]),
                 Request("POST /v1/port-ins", body: ["ocn": ocn, "numbers": [numbers[3]]])
             )
             add(losing.ocn == own.ocn ? .plain : .harmful, post("port/hand-over", numbers[4], ["ocn": ocn]))

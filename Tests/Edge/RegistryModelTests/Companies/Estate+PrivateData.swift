@@ -54,13 +54,11 @@ extension Estate {
                 order(["operation": "allocate", "matching": search, "job": isJob, "fields": privateFields(of: carrier)])
             )
         }
-        for route in ["POST /v1/port-orders", "POST /v1/port-ins"] {
-            let body: Fields = [
-                "ocn": carrier.ocn, "numbers": [try await number(of: partner)], "name": mark("port"),
-                "dueAt": "\(now.adding(days: 8))",
-            ]
-            writes.append(Request(route, body: body))
-        }
+        let body: Fields = [
+            "ocn": carrier.ocn, "numbers": [try await number(of: partner)], "name": mark("port"),
+            "dueAt": "\(now.adding(days: 8))",
+        ]
+        writes.append(Request("POST /v1/port-ins", body: body))
         let terms: Fields = ["ocn": carrier.ocn, "documentsURL": "https://files.example/" + mark("port")]
         return writes + [post("port", try await number(of: partner), terms)]
     }

@@ -153,11 +153,14 @@ final class Estate {
     /// Sends a request as a carrier's manager, and returns the ID in the answer.
     @discardableResult
     func manage(_ carrier: Carrier, _ request: Request) async throws -> String {
+        try await manageReply(carrier, request)["id"] ?? "none"
+    }
+
+    func manageReply(_ carrier: Carrier, _ request: Request) async throws -> Reply {
         // The founder's nodes keep the private data of a carrier of no member.
         let isKeptByFounder =
             carrier.ocn == outsider.ocn && rival.registry.records.knownCharter?.company(of: OCN(carrier.ocn)) == nil
-        return try await prepare(request, at: isKeptByFounder ? 0 : carrier.node, token: managers[carrier.ocn])["id"]
-            ?? "none"
+        return try await prepare(request, at: isKeptByFounder ? 0 : carrier.node, token: managers[carrier.ocn])
     }
 
     @discardableResult

@@ -72,7 +72,7 @@ extension EveryEndpointTests {
             "numbers": [number], "name": estate.mark("port"), "reference": estate.mark("port"),
             "dueAt": "\(estate.now.adding(days: 8))",
         ]
-        let order = try await estate.manage(estate.partner, Request("POST /v1/port-orders", body: terms))
+        let order = try await estate.placeOrder(estate.partner, terms)
         estate.aimReads(at: number)
         estate.add(
             .plain,

@@ -43,7 +43,7 @@ struct EveryEndpointTests {
         // admits nobody while it has no key.
         let moot = [
             "POST /v1/admissions",
-            "PATCH /v1/companies/{name}", "DELETE /v1/companies/{name}", "POST /v1/numbers/{number}/port/restore",
+            "PATCH /v1/companies/{name}", "DELETE /v1/companies/{name}",
         ]
         for (attempt, reply, didBreach) in results where !moot.contains(attempt.request.route) {
             let isMalformed =

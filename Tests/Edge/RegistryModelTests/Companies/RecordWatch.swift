@@ -90,7 +90,7 @@ struct RecordWatch {
             if old == nil { proposals.append(proposal) }
             return proposal.company == company && proposal.approvals.allSatisfy { $0 == company }
                 && [.open, .canceled].contains(proposal.state)
-        case .portOrder: return allows(order: try both(PortOrderRecord.init(decoding:)))
+        case .portOrder: return allows(order: try both(PortRecord.init(decoding:)))
         case .portReversal:
             return allows(reversal: try both(PortReversalRecord.init(decoding:)))
         case .merger:
@@ -117,7 +117,7 @@ struct RecordWatch {
         guard var old = former?.settled(at: now) else { return !isInTheirBlock && !isTheirs(new.ocn) }
         if old.hasLapsed(at: now), new.state == .available { return true }
         if let id = old.boundOrder {
-            old = old.settled(at: now, under: try PortOrderRecord(decoding: content(RegisterKeys.key(portOrder: id))))
+            old = old.settled(at: now, under: try PortRecord(decoding: content(RegisterKeys.key(portOrder: id))))
             // The order is authoritative, and is judged by itself.
             if new.port?.order == id { old.port = new.port }
         }
@@ -156,7 +156,7 @@ struct RecordWatch {
         return old.deactivation != nil && old.holder == change.new.holder
     }
 
-    private func allows(order change: (old: PortOrderRecord?, new: PortOrderRecord)) -> Bool {
+    private func allows(order change: (old: PortRecord?, new: PortRecord)) -> Bool {
         let (old, new) = (change.old?.settled(at: clock.now), change.new)
         if old != nil, new.provenance.actor.hasPrefix("node:"), new.provenance.operation != .eraseData { return true }
         switch (isTheirs(new.losing), isTheirs(new.gaining)) {

@@ -154,7 +154,7 @@ extension Oracle {
         let route = exchange.request.route
         guard route.hasSuffix("/reverse") || route.hasPrefix("POST /v1/port-reversals/"), let id = exchange.reply["id"]
         else { return }
-        if route.hasSuffix("/decline") || route.hasSuffix("/withdraw") {
+        if route.hasSuffix("/reject") || route.hasSuffix("/cancel") {
             reversalConsents[id] = []
         } else if has(exchange.client, scope: "handOverNumber") {
             reversalConsents[id, default: []].insert(exchange.party)

@@ -22,6 +22,7 @@ struct PortModel {
     /// The same once Port now has started an order, which it can on the morning of the day that the notice ends.
     var earlyAutoApproval: Timestamp?
     var stop: Stop?
+    var isDisputed = false
     var routing = RoutingModel()
 }
 
@@ -47,14 +48,6 @@ extension Oracle {
         // An idempotent replay leaves the number as it is.
         case root where exchange.changed(number):
             requestPort(of: number, to: request["ocn"], pin: request["pin"])
-        case "POST /v1/ports":
-            let results = exchange.reply.json?["results"]?.elements ?? []
-            for (port, result) in zip(request.body?["ports"]?.elements ?? [], results) {
-                guard let number = port["number"]?.string, exchange.changed(number),
-                    result["outcome"]?.string != "rejected"
-                else { continue }
-                requestPort(of: number, to: request["ocn"], pin: port["pin"]?.string)
-            }
         case root + "/hand-over":
             let isApproved = mayApprove(exchange, number, scope: "handOverNumber")
             numbers[number]?.port = PortModel(gaining: request["ocn"] ?? "", isApproved: isApproved)
@@ -62,14 +55,13 @@ extension Oracle {
             approve(number, exchange)
         case root + "/reject":
             numbers[number]?.port?.isApproved = false
+            numbers[number]?.port?.isDisputed = false
             stop(number, by: exchange.party)
         case root + "/dispute", root + "/cancel":
             stop(number, by: exchange.party)
-        case root + "/restore", root + "/resubmit":
-            let isTheOwnersDecision = numbers[number]?.port?.stop == .byOwner
-            if !isTheOwnersDecision || isOwner(exchange.party, of: number) || exchange.party == .administrator {
-                numbers[number]?.port?.stop = nil
-            }
+            numbers[number]?.port?.isDisputed = request.route.hasSuffix("/dispute")
+        case root + "/resubmit":
+            resubmit(number, exchange)
         case "POST /v1/customers/{id}/ports/stop":
             let failures = exchange.reply.json?["failures"]?.elements?.compactMap { $0["number"]?.string } ?? []
             for number in numbers.keys where protects(exchange.party, number) && !failures.contains(number) {
@@ -77,7 +69,7 @@ extension Oracle {
             }
         case "POST /v1/port-ins":
             portIn(exchange)
-        case "POST /v1/port-orders":
+        case "POST /v1/port-orders/{id}/resubmit" where exchange.reply["id"] != number:
             placeOrder(exchange)
         case let route where route.hasPrefix("POST /v1/port-orders/{id}/"):
             changeOrder(exchange)
@@ -129,6 +121,17 @@ extension Oracle {
         if numbers[number]?.port?.stop == .byCarrier { numbers[number]?.port?.stop = nil }
     }
 
+    /// A port that has ended needs a new consent. Only a dispute can be overruled.
+    private func resubmit(_ number: String, _ exchange: Exchange) {
+        guard !exchange.reply.isReplay, let former = numbers[number]?.port else { return }
+        if former.isDisputed, former.stop == .byCarrier {
+            (numbers[number]!.port!.stop, numbers[number]!.port!.isDisputed) = (nil, false)
+        } else if former.order == nil {
+            requestPort(of: number, to: former.gaining, pin: nil)
+            numbers[number]?.port?.routing = former.routing
+        }
+    }
+
     private func stop(_ number: String, by party: Party) {
         let stop: PortModel.Stop = protects(party, number) ? .byOwner : .byCarrier
         numbers[number]?.port?.stop = stop
@@ -149,15 +152,20 @@ extension Oracle {
         let ordered = listed(in: reply, as: ["requested", "approved"])
         portOrders[id] = PortOrderModel(gaining: gaining, losing: losing, numbers: ordered)
         for number in ordered {
-            requestPort(of: number, to: gaining, pin: exchange.request["pin"], order: id)
-            if exchange.request["pin"] != nil { numbers[number]?.pin = nil }
+            let former = numbers[number]?.port
+            requestPort(of: number, to: gaining, pin: nil, order: id)
+            if let former, former.order == exchange.subject { numbers[number]?.port?.routing = former.routing }
+            numbers[number]?.port?.routing.wasInterrupted = true
         }
     }
 
     private func portIn(_ exchange: Exchange) {
         let gaining = exchange.request["ocn"] ?? ""
         for group in exchange.reply.groups where portOrders[group.order ?? ""] == nil {
-            let pin = group.hasPIN ? exchange.request.body?["pins"]?.elements?.first?["pin"]?.string : nil
+            let own = exchange.request.body?["pins"]?.elements?.first {
+                $0["numbers"]?.elements?.first?.string.map(group.numbers.contains) == true
+            }
+            let pin = group.hasPIN ? own?["pin"]?.string ?? exchange.request["pin"] : nil
             if let id = group.order {
                 portOrders[id] = PortOrderModel(gaining: gaining, losing: group.losing, numbers: group.numbers)
             }
@@ -175,8 +183,14 @@ extension Oracle {
         for number in portOrders[id]?.numbers ?? [] where numbers[number]?.port?.order == id {
             if removed.contains(number) {
                 stop(number, by: exchange.party)
+                numbers[number]?.port?.isDisputed = false
             } else if exchange.request.route.hasSuffix("/approve"), named?.contains(number) ?? true {
                 approve(number, exchange)
+            } else if exchange.request.route.hasSuffix("/dispute"), exchange.reply["state"] == "conflict" {
+                stop(number, by: exchange.party)
+                numbers[number]?.port?.isDisputed = true
+            } else if exchange.request.route.hasSuffix("/resubmit") {
+                resubmit(number, exchange)
             } else if exchange.request.route.hasSuffix("/now"), exchange.reply.isSuccess,
                 let early = numbers[number]?.port?.earlyAutoApproval
             {

@@ -63,6 +63,11 @@ extension Oracle {
         for (text, mark) in marks(in: Mark.candidates(in: request.payload ?? "")) {
             let places: [Mark.Place]
             switch mark.kind {
+            case .callerName where request.route == "POST /v1/port-ins",
+                .portDetail where request.route == "POST /v1/port-ins":
+                places = reply.groups.map {
+                    .port(of: $0.numbers, gaining: reply["gaining"] ?? "", losing: $0.losing, order: $0.order)
+                }
             case .callerName where request.route.contains("/port"), .portDetail:
                 let port = reply.json?["number"]?["port"] ?? reply.json
                 let order = reply["id"] ?? (mark.kind == .callerName ? port?["order"]?.string : nil)

@@ -21,29 +21,34 @@ extension Oracle {
         guard !exchange.reply.isReplay else { return }
         let root = "POST /v1/numbers/{number}/port"
         switch request.route {
-        case root, root + "/hand-over", root + "/resubmit", root + "/restore":
-            if request.route.hasPrefix(root + "/res") { numbers[subject]?.port?.routing.wasInterrupted = true }
+        case root, root + "/hand-over", root + "/resubmit":
+            if request.route.hasSuffix("/resubmit") { numbers[subject]?.port?.routing.wasInterrupted = true }
             change(\.own, of: subject, by: request.body?["routing"], exchange)
         case "POST /v1/port-ins":
             for group in exchange.reply.groups {
                 for number in group.numbers where exchange.changed(number) {
                     change(group.order == nil ? \.own : \.ofOrder, of: number, by: request.body?["routing"], exchange)
+                    changeRow(of: number, exchange)
                 }
             }
         case root + "/routing":
             change(\.own, of: subject, by: request.body, exchange)
-        case "POST /v1/port-orders", "POST /v1/port-orders/{id}/routing":
+        case "POST /v1/port-orders/{id}/routing":
             guard let id = exchange.reply["id"] else { return }
             for number in portOrders[id]?.numbers ?? [] where numbers[number]?.port?.order == id {
                 if request.body?["replaceRouting"]?.bool == true { numbers[number]?.port?.routing = RoutingModel() }
                 change(\.ofOrder, of: number, by: request.body?["routing"], exchange)
-                for entry in request.body?["numberRouting"]?.elements ?? []
-                where entry["numbers"]?.elements?.contains(.string(number)) == true {
-                    change(\.own, of: number, by: withoutLosingValues(entry, of: number, exchange), exchange)
-                }
+                changeRow(of: number, exchange)
             }
         default:
             break
+        }
+    }
+
+    private func changeRow(of number: String, _ exchange: Exchange) {
+        for entry in exchange.request.body?["numberRouting"]?.elements ?? []
+        where entry["numbers"]?.elements?.contains(.string(number)) == true {
+            change(\.own, of: number, by: withoutLosingValues(entry, of: number, exchange), exchange)
         }
     }
 

@@ -65,7 +65,7 @@ struct Ledger {
     private(set) var customers: [CustomerID: CustomerRecord] = [:]
     private(set) var users: [String: CustomerID] = [:]
     private(set) var blocks: [BlockPrefix: BlockRecord] = [:]
-    private(set) var orders: [Identifier: PortOrderRecord] = [:]
+    private(set) var orders: [Identifier: PortRecord] = [:]
     private(set) var mergers: [Merger] = []
     private(set) var hasReversals = false
     /// The name that a carrier last gave each customer, by the code that a customer keeps in a merger.
@@ -154,11 +154,11 @@ struct Ledger {
             blocks[block.prefix] = block
             return "block \(block.prefix) is at \(block.holder?.description ?? "no carrier")"
         } else if RegisterKeys.portOrder(write.key) != nil {
-            let order = try PortOrderRecord(decoding: content)
+            let order = try PortRecord(decoding: content)
             if orders.updateValue(order, forKey: order.id)?.state == .placing, order.state == .requested, let record {
                 owe(["port-order-requested"], toOwnersOf: record)
             }
-            let names = try write.history.compactMap { try PortOrderRecord(decoding: $0.content).details.name }
+            let names = try write.history.compactMap { try PortRecord(decoding: $0.content).details.name }
             checkLoss(in: write.key, leaving: Set(names), by: order.provenance)
             return "order from \(order.losing) to \(order.gaining) is \(order.state)"
         } else if RegisterKeys.kind(of: write.key) == .merger {

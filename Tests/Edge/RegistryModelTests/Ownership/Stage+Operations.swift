@@ -35,8 +35,8 @@ extension Stage {
                 "ocn": "\(rival)", "numbers": ["\(Cast.number)"], "dueAt": "\(due)", "name": unique("detail"),
                 "routing": routing,
             ]
-            let order = try await send(Request("POST /v1/port-orders", body: body), as: cast.managers[rival], to: node)
-            guard let id = order["id"] else { return }
+            let order = try await send(Request("POST /v1/port-ins", body: body), as: cast.managers[rival], to: node)
+            guard let id = order.order else { return }
             try await send(Request("POST /v1/port-orders/{id}/approve", id, body: [:]), as: staff, to: node)
             if operation == .order { await pass(seconds: 3_700) }
         case .reversal, .askBack, .offerBack: try await reverse(operation, on: node)

@@ -56,7 +56,7 @@ struct Request {
     /// The same request as a dry run. Orders take the flag in the body, all other routes in the query.
     var asDryRun: Request {
         var request = self
-        if ["POST /v1/orders", "POST /v1/port-orders", "POST /v1/port-ins"].contains(route) {
+        if ["POST /v1/orders", "POST /v1/port-ins"].contains(route) {
             request.body = body?.setting("dryRun", true)
             // Such a dry run is a request of its own.
             request.idempotencyKey = nil
@@ -101,6 +101,9 @@ final class Reply {
             )
         }
     }
+
+    /// The ID of the first order that a port-in has placed.
+    var order: String? { groups.compactMap(\.order).first }
 
     var isSuccess: Bool { (200..<300).contains(status) }
 

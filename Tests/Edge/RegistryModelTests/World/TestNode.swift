@@ -108,7 +108,7 @@ final class TestNode {
         func content(_ key: RegisterKey) -> [UInt8] { fixture.registers.local(key)?.version.content ?? [] }
         var record = try NumberRecord(decoding: content(RegisterKeys.key(number)))
         guard let port = record.port, port.isOpen else { return nil }
-        let order = try port.order.map { try PortOrderRecord(decoding: content(RegisterKeys.key(portOrder: $0))) }
+        let order = try port.order.map { try PortRecord(decoding: content(RegisterKeys.key(portOrder: $0))) }
         record.routingNumber = (order?.routing.routing(of: number) ?? port.routing).routingNumber
         (record.ocn, record.port, record.arrivalLRN) = (order?.gaining ?? port.gaining, nil, nil)
         return fixture.registry.routes.route(of: record).lrn?.description

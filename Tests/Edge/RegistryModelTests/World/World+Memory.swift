@@ -23,7 +23,8 @@ extension World {
         if request.route == "POST /v1/orders", reply.status == 202, let id = reply["id"] {
             memory.jobs.append((id, exchange.client))
         }
-        if request.route == "POST /v1/port-orders", let id = reply["id"], let gaining = reply["gaining"],
+        if request.route == "POST /v1/port-orders/{id}/resubmit", let id = reply["id"], id != subject,
+            let gaining = reply["gaining"],
             let losing = reply["losing"]
         {
             memory.portOrders.append((id, gaining, losing, exchange.effects.numbers.map(\.number)))
