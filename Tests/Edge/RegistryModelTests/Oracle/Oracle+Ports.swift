@@ -125,7 +125,8 @@ extension Oracle {
     private func resubmit(_ number: String, _ exchange: Exchange) {
         guard !exchange.reply.isReplay, let former = numbers[number]?.port else { return }
         if former.isDisputed, former.stop == .byCarrier {
-            (numbers[number]!.port!.stop, numbers[number]!.port!.isDisputed) = (nil, false)
+            numbers[number]?.port?.stop = nil
+            numbers[number]?.port?.isDisputed = false
         } else if former.order == nil {
             requestPort(of: number, to: former.gaining, pin: nil)
             numbers[number]?.port?.routing = former.routing
