@@ -59,6 +59,15 @@ struct ModelTests {
         report(world.violations)
     }
 
+    @Test("Silence ports only the numbers of the account that was named", arguments: Budget.seeds(brief: 2, deep: 20))
+    func unansweredPorts(seed: UInt64) async throws {
+        let world = try await World(seed: seed)
+        try await world.run([World.Action(1) { try await $0.waitOutSilence() }], steps: 20)
+        let ends = world.oracle.numbers.values.flatMap(\.versions).compactMap(\.facts.port?.state)
+        #expect(ends.contains(.completed) && ends.contains(.rejected))
+        report(world.violations)
+    }
+
     /// The spare seeds are tried only while a route has not succeeded yet, so that coverage does not depend on luck.
     @discardableResult
     private func runWorlds(_ seeds: [UInt64], spares: [UInt64] = []) async throws -> RouteCoverage {

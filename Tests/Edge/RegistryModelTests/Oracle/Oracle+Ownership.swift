@@ -187,6 +187,7 @@ extension Oracle {
         if port.hasPIN { return now < port.holdUntil ? "during the hold period after a password reset" : nil }
         guard let autoApproval = port.autoApproval else { return port.pinFault }
         if !model.facts.isInService { return "by silence, although it was not in service" }
+        if isAgainstVerdict(port, of: model.facts) { return "by silence, although the request named no such account" }
         return now < autoApproval ? "before its carrier's time to answer was over" : nil
     }
 }

@@ -23,6 +23,10 @@ struct PortModel {
     var earlyAutoApproval: Timestamp?
     var stop: Stop?
     var isDisputed = false
+    /// Every account number that the gaining carrier has sent since the request.
+    var accounts: Set<String> = []
+    /// Whether the clock has jumped so far that the node may have had no time for a verdict, as if it had been off.
+    var missedVerdict = false
     var routing = RoutingModel()
 }
 

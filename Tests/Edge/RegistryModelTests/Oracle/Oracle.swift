@@ -43,6 +43,7 @@ final class Oracle {
     var sessions: [String: Session] = [:]
     var keys: [String: Key] = [:]
     var customerCarriers: [String: String] = [:]
+    var customerAccounts: [String: String] = [:]
     var removedCustomers: Set<String> = []
     /// For a customer, the other ids that mergers have given it and whose numbers its users may read.
     var linkedCustomers: [String: Set<String>] = [:]
@@ -83,6 +84,7 @@ final class Oracle {
                 observe(facts, during: exchange)
             }
             learnConsent(exchange)
+            learnAccounts(exchange)
             learnRouting(exchange)
             learnMerger(exchange)
             learnReversal(exchange)
@@ -108,6 +110,7 @@ final class Oracle {
     }
 
     func timePassed(to time: Timestamp, _ effects: Effects) {
+        learnSleep(until: time)
         now = time
         let before = numbers
         for move in effects.merged { observe(move, during: nil) }
