@@ -25,10 +25,12 @@ extension Numbers {
         var entries: [HistoryEntry] = []
         var versions: [NumberRecord] = []
         let shown = await view(of: key, for: caller)
-        var previous = part.base.flatMap { base in base.record.flatMap { shown($0, base.version.number) } }
+        func visible(_ record: NumberRecord, _ version: UInt64) -> NumberRecord? {
+            limit?.contains { $0.contains(version) } ?? true ? shown(record, version) : nil
+        }
+        var previous = part.base.flatMap { base in base.record.flatMap { visible($0, base.version.number) } }
         for case (let version, let stored?) in part.entries {
-            let isOwn: Bool = limit?.contains { $0.contains(version.number) } ?? true
-            let record = isOwn ? shown(stored, version.number) : nil
+            let record = visible(stored, version.number)
             if let record {
                 entries.append(entry(version, record, after: previous, caller: caller))
                 versions.append(record)

@@ -48,18 +48,19 @@ package struct PortSteps: Sendable {
             let entry = try await ports.take(step, onPortOf: number, remarks: remarks, request)
             return ShownPort(entry, for: request.caller, at: records.now)
         case .order(let id):
-            let isResubmission: Bool = step.operation == .resubmitPort
             let answer = await Answer.of {
                 try await ports.take(
                     step,
                     onOrder: id,
-                    numbers: isResubmission ? nil : numbers,
+                    numbers: numbers,
                     remarks: remarks,
                     seenReschedulings: seenReschedulings,
                     request
                 )
             }
-            guard isResubmission, case .portState(let state)? = answer.refusal, state != .conflict else {
+            guard step.operation == .resubmitPort, case .portState(let state)? = answer.refusal,
+                state != .conflict || numbers != nil
+            else {
                 return ShownPort(try answer.get())
             }
             return ShownPort(try await resubmit(id, step, numbers: numbers, remarks: remarks, request))

@@ -124,7 +124,7 @@ extension Ports {
         // An order that 0.6.0 accepted without a route must not become due before `UnroutedPorts` can postpone it.
         let unrouted: Refusal? = RouteGuard.refusal(porting: routes.unrouted(in: order), to: order.gaining)
         let command = Command<PortRecord>(key: key, decide: change.decide).refusing { former, next in
-            if next.dueAt < order.dueAt { return unrouted }
+            if next.dueAt < order.dueAt, let unrouted { return unrouted }
             return step.routing == .none ? nil : next.refusalOfRouting(replacing: former?.routing ?? .none)
         }
         var trial: ChangePort = change

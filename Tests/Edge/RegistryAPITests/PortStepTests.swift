@@ -55,6 +55,38 @@ struct PortStepTests: MergerFixture {
 
     // MARK: - Answers
 
+    @Test("A request for an earlier date lets the losing carrier choose no other")
+    func proposalOnDefaultDate() async throws {
+        let path = "/v1/numbers/\(numbers[1])/port"
+        try await api.must(.post, path, as: owned.telnyx, #"{"simple": false}"#)
+        try await api.must(.post, path + "/approve", as: owned.verizon)
+        try await move(path, to: 2, as: owned.telnyx)
+        let reply = try await api.ask(.post, path + "/approve", as: owned.verizon, #"{"dueAt": "\#(day(0))"}"#)
+        #expect(reply["field"]?.string == "dueAt")
+        #expect(try record(numbers[1]).ocn == RegistryFixture.verizon)
+    }
+
+    @Test("A port whose date passed in a dispute gets another day, even if the approval names that date")
+    func disputeOutlastsDate() async throws {
+        let path = try await order()
+        try await api.must(.post, path + "/dispute", as: owned.verizon, #"{"cause": "general"}"#)
+        api.core.clock.advance(seconds: 14 * 86_400)
+        let reply = try await api.must(.post, path + "/approve", as: owned.verizon, #"{"dueAt": "\#(day(12))"}"#)
+        let due = try #require(reply["dueAt"]?.string.flatMap { Timestamp($0) })
+        #expect(due > api.core.clock.now.adding(milliseconds: 11 * 3_600_000))
+    }
+
+    @Test("Resubmitting a rejected number leaves the dispute of the others alone")
+    func resubmissionInDispute() async throws {
+        let (path, first) = (try await order(), #""numbers": \#(numbers[..<1])"#)
+        try await api.must(.post, path + "/reject", as: owned.verizon, #"{"cause": "not-authorised", \#(first)}"#)
+        try await api.must(.post, path + "/dispute", as: owned.verizon, #"{"cause": "general"}"#)
+        api.core.clock.advance(seconds: 7 * 3_600)
+        let again = try await api.must(.post, path + "/resubmit", as: owned.telnyx, "{\(first)}")
+        #expect(again["numbers"]?.elements?.map { $0["number"]?.string } == [numbers[0]])
+        #expect(try await api.must(.get, path, as: owned.telnyx)["status"]?.string == "conflict")
+    }
+
     @Test("Approving the matching numbers rejects the others, and a program can still reject them itself")
     func matching() async throws {
         let path = try await order()

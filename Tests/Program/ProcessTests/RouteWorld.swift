@@ -103,8 +103,8 @@ final class RouteWorld {
     /// Returns the order's path.
     func placeOrder(_ body: String) async throws -> String {
         let placed = try await cluster.call(.POST, liveNodes[0], "/v1/port-ins", body: body)
-        let id = placed.text.firstMatch(of: /"order":"([^"]+)"/)?.1
-        return "/v1/port-orders/" + (try #require(id, "\(placed.text)"))
+        let id = try #require(placed.text.firstMatch(of: /"order":"([^"]+)"/), "\(placed.text)").1
+        return "/v1/port-orders/\(id)"
     }
 
     /// Places and approves a port order with routing, and then changes that routing in both ways.

@@ -71,7 +71,7 @@ package struct MergeNumber: Sendable {
                 // The order decides when its numbers are no longer ported.
                 guard port.order == nil else { return record }
                 record.cancelPort(at: step.context.time(after: record), by: .registry)
-                // A port that the merger made pointless cannot be restored.
+                // A port that the merger made pointless has no routing to keep for a resubmission.
                 record.port?.cancelledIn = nil
             } else if port.gaining == scope.source {
                 // A number that was coming back to its first carrier is routed by its digits, and still must be.

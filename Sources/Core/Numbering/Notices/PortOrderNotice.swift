@@ -86,7 +86,9 @@ extension PortRecord {
                 $0.obstacle == nil && $0.state == removal.state && $0.at.millisecondsSinceEpoch / 3_600_000 == hour
             }
             if isSecond, known.isEmpty { cause += " " + removal.sentence }
-            add(.stopped(reason: removal.sentence), removal.numbers.subtracting(known), others(removal.by), cause)
+            let isLapsed: Bool = removal.state == .expired && former.state == .conflict
+            let reason: String = isLapsed ? "The carriers did not resolve their dispute in time." : removal.sentence
+            add(.stopped(reason: reason), removal.numbers.subtracting(known), others(removal.by), cause)
         }
         // An order can return to an earlier due date, which is a new event.
         let schedule = " \(dueAt.millisecondsSinceEpoch)" + (reschedulings > 0 ? " \(reschedulings)" : "")

@@ -13,8 +13,14 @@ extension ChangePort {
         if dueAt == port.proposedDueAt || party != .losing && dueAt != port.dueAt { port.hasChosenDate = true }
         port.reschedule(to: dueAt, at: time, by: party)
         guard port.pin == nil, !port.asked.isEmpty, isEarlier || port.silence == .refuses else { return }
+        var next: PortRecord = port
+        // A carrier that was told that silence refuses gets a whole business day to answer after all.
+        if port.silence == .refuses {
+            next.respondBy = max(port.respondBy, calendar.end(ofBusinessDays: 1, after: time))
+        }
         // The owners must have time to stop the port after they hear of its date.
-        port.silence = policy.endOfHold(from: time) <= port.closesAt ? policy.silence(of: port, calendar) : .refuses
+        port.silence = policy.endOfHold(from: time) <= port.closesAt ? policy.silence(of: next, calendar) : .refuses
+        if port.silence == .approves { port.respondBy = next.respondBy }
     }
 
     private func rule(against dueAt: Timestamp, in port: PortRecord, for party: PortParty) -> String? {

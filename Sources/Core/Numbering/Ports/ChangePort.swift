@@ -118,6 +118,12 @@ package struct ChangePort: Sendable {
 
     private func apply(to port: inout PortRecord, at time: Timestamp, by party: PortParty) throws(Refusal) {
         let isWhole: Bool = numbers == nil || numbers == port.numbers || numbers == port.allNumbers
+        // An order never takes back a number that has left it, even while it is disputed. Such numbers get a new one.
+        if case .resubmit = step, !port.isInNumber,
+            port.state != .conflict || numbers?.contains(where: { port.fate(of: $0) != .waits }) == true
+        {
+            throw .portState(port.status)
+        }
         guard isWhole || step.takesNumbers else { throw Self.wholePortOnly }
         switch step {
         case .remark where !port.state.isOpen && policy.takesRemarks(in: port.status, since: port.changedAt, at: time):
@@ -168,17 +174,18 @@ package struct ChangePort: Sendable {
         }
         if let dueAt, dueAt > max(port.dueAt, time) {
             throw .invalid("dueAt", dueAt.description, "must not be after \(port.dueAt)")
-        } else if let dueAt, port.hasChosenDate, dueAt != port.dueAt, dueAt != proposed {
+        } else if let dueAt, port.hasChosenDate || port.proposedDueAt != nil, dueAt != port.dueAt, dueAt != proposed {
             throw .invalid(
                 "dueAt",
                 dueAt.description,
                 "must be \(proposed ?? port.dueAt), which the gaining carrier has chosen"
             )
         }
-        if let date = dueAt ?? proposed {
-            port.reschedule(to: max(date, time.adding(milliseconds: port.lastMinute)), at: time, by: party)
-        } else if port.state == .conflict, port.closesAt <= time {
+        if port.state == .conflict, port.closesAt <= time {
             postpone(&port, at: time)
+        } else if let date = dueAt ?? proposed {
+            if date == proposed { port.hasChosenDate = true }
+            port.reschedule(to: max(date, time.adding(milliseconds: port.lastMinute)), at: time, by: party)
         }
         port.agree(to: chosen.intersection(port.asked), at: time, by: party)
         let passedOver: [TelephoneNumber] = mismatched.intersection(port.asked)
@@ -236,8 +243,6 @@ package struct ChangePort: Sendable {
             return
         }
         try refuse(policy.refusal(ofResubmitting: port, at: time))
-        // An order never reopens, so its numbers get a new one.
-        guard port.isInNumber else { throw .portState(port.status) }
         try refuse(dueAt.flatMap { PortRecord.refusal(ofTime: $0, at: time) })
         (port.asked, port.removals, port.pin, port.answer) = (port.allNumbers, [], nil, nil)
         (port.placedAt, port.wasDisputed, port.isDismissed, port.details.corrections) = (time, false, false, 0)
