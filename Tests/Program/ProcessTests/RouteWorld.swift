@@ -103,7 +103,7 @@ final class RouteWorld {
     /// Returns the order's path.
     func placeOrder(_ body: String) async throws -> String {
         let placed = try await cluster.call(.POST, liveNodes[0], "/v1/port-ins", body: body)
-        let id = try #require(placed.text.firstMatch(of: /"order":"([^"]+)"/), "\(placed.text)").1
+        let id = try #require(placed.body.firstMatch(of: /"order":"([^"]+)"/), "\(placed.body)").1
         return "/v1/port-orders/\(id)"
     }
 
