@@ -72,7 +72,7 @@ def porting_tests(demo, person, pages):
         ask(gaining(), number, "480215").shows("in hold period")
         page.open("/my-number").shows("port pending").shows("Requested with a valid PIN")
         page.press("Stop port").shows("was canceled").shows("Canceled by the subscriber")
-        page.press("Undo cancellation").shows("Stop port").press("Turn on port lock")
+        page.press("Turn on port lock")
         page.shows("Port lock set by the subscriber").shows("Canceled")
 
     @test("The losing carrier finds a request in its inbox and rejects it; the gaining one asks again")
@@ -115,7 +115,8 @@ def porting_tests(demo, person, pages):
         back = pages["carrier"]
         ask(back, number).shows("awaiting response")
         page.open("/my-number").press("Stop port").shows("Stop port?").press("Stop port").shows("Canceled by the subscriber")
-        page.press("Undo cancellation").shows("Awaiting response")
+        back.open(f"/numbers/{number}/port").press("Resubmit port")
+        page.open("/my-number").shows("Awaiting response")
         other.open("/ports").fill(q="555-0165").press("Search").click(other.find(".port-table tbody a"))
         other.fill(cause="not-authorised").press("Reject port").shows("Reject port?").press("Reject port").shows("rejected")
         page.open("/my-number").shows("The subscriber did not authorize the port")
