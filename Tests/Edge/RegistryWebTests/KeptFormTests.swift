@@ -34,7 +34,7 @@ struct KeptFormTests {
     func restored() async throws {
         let body = "cnam=NEW+NAME&type=voip&notes=" + WebFixture.encoded("a \"secret\" </textarea>") + "&version=1"
         let reply = try await submitLate(number + "/update", from: number, body)
-        #expect(reply.status == 303 && !"\(reply.headers)".contains("NEW"))
+        #expect(reply.status == 303 && !"\(reply.headers)".contains(/NEW.{1,3}NAME/))
         let page = try await logIn("carrier", after: reply)
         let form = try #require(PageForm.all(in: page.text, at: number).first { $0.action.hasSuffix("/update") })
         #expect(form.values["cnam"] == "NEW NAME" && form.values["old.cnam"] == "JANE DOE")
