@@ -15,12 +15,11 @@ public struct GuardedClient: Sendable {
     private let setting: String
     private let lookUp: HostLookUp
     private let proxy: ForwardProxy?
+    private let clients: KeptClients<Attempt> = KeptClients()
 
     /// `timeout` limits the wait for a response, and `totalTimeout` limits the whole exchange with all addresses.
     private static let timeout = TimeAmount.seconds(15)
     private static let totalTimeout = Duration.seconds(30)
-    /// The time to connect to an address, if the host has another one to try.
-    private static let connectTimeout = TimeAmount.seconds(3)
 
     public init(addresses: AddressGuard, setting: String, lookUp: HostLookUp = .system, proxy: ForwardProxy? = nil) {
         self.addresses = addresses
@@ -76,12 +75,13 @@ public struct GuardedClient: Sendable {
                 }
             return .failure(Failure(reason: reason))
         }
-        let attempts = usable.flatMap { ip, verdict in
-            (proxy?.routes(to: ip, verdict) ?? [.direct]).map { Attempt(ip: ip, route: $0) }
+        var attempts = usable.flatMap { ip, verdict in
+            (proxy?.routes(to: ip, verdict) ?? [.direct]).map { Attempt(host: address.host, ip: ip, route: $0) }
         }
+        attempts[attempts.count - 1].connectTimeout = Self.timeout
         var request = request
         request.headers.replaceOrAdd(name: "User-Agent", value: "e164.space")
-        return await withTaskGroup(of: Result<Response, Failure>.self) { [request] group in
+        return await withTaskGroup(of: Result<Response, Failure>.self) { [request, attempts] group in
             group.addTask { await exchange(request, with: address, trying: attempts, limit) }
             group.addTask {
                 try? await Task.sleep(for: Self.totalTimeout)
@@ -95,9 +95,12 @@ public struct GuardedClient: Sendable {
     private static let timedOut = Failure(reason: "the request timed out")
 
     /// A checked IP address and a way to reach it.
-    private struct Attempt: Equatable, Sendable {
+    private struct Attempt: Hashable, Sendable {
+        let host: String
         let ip: String
         let route: ForwardProxy.Route
+        /// Only the last attempt waits longer.
+        var connectTimeout: TimeAmount = .seconds(3)
     }
 
     /// Sends the request over the first connection that can be made. A request that may have reached a server is not
@@ -110,41 +113,35 @@ public struct GuardedClient: Sendable {
     ) async -> Result<Response, Failure> {
         var failure = Self.timedOut
         for attempt in attempts where !Task.isCancelled {
-            let client = client(
-                for: address.host,
-                attempt,
-                connectingWithin: attempt == attempts.last ? Self.timeout : Self.connectTimeout
-            )
-            let result: Result<Response, any Error>
+            let lease = clients.lease(for: attempt) { client(for: attempt) }
+            defer { withExtendedLifetime(lease) {} }
             do {
-                let response = try await client.execute(request, timeout: Self.timeout)
+                let response = try await lease.client.execute(request, timeout: Self.timeout)
                 let (body, isWhole) = await Self.read(response.body, limit)
-                result = .success(
+                return .success(
                     Response(status: Int(response.status.code), headers: response.headers, body: body, isWhole: isWhole)
                 )
             } catch {
-                result = .failure(error)
-            }
-            try? await client.shutdown()
-            switch result {
-            case .success(let response): return .success(response)
-            case .failure(let error):
                 failure = Self.failure(error, port: address.port)
-                guard Self.isUnconnected(error) else { return .failure(failure) }
+                guard Self.isUnconnected(error) else { break }
             }
         }
         return .failure(failure)
     }
 
-    /// Creates a client for one request, because the DNS override applies only to that request.
-    private func client(for host: String, _ attempt: Attempt, connectingWithin timeout: TimeAmount) -> HTTPClient {
+    /// Creates a client that reaches the host only at the checked address.
+    private func client(for attempt: Attempt) -> HTTPClient {
         var configuration = HTTPClient.Configuration(redirectConfiguration: .disallow)
-        configuration.dnsOverride = [host: attempt.ip]
+        configuration.dnsOverride = [attempt.host: attempt.ip]
         if attempt.route == .tunnel { configuration.proxy = proxy?.server }
-        configuration.timeout = .init(connect: timeout, read: Self.timeout)
+        configuration.timeout = .init(connect: attempt.connectTimeout, read: Self.timeout)
         configuration.httpVersion = .http1Only
         // Fail immediately if the connection is refused. The caller decides whether to retry.
         configuration.connectionPool.retryConnectionEstablishment = false
+        // Many servers close a connection after five idle seconds, which would fail a request that has just begun.
+        configuration.connectionPool.idleTimeout = .seconds(2)
+        // The callers limit their requests. A slow webhook must not hold up another at the same host.
+        configuration.connectionPool.concurrentHTTP1ConnectionsPerHostSoftLimit = 1_024
         return HTTPClient(
             eventLoopGroupProvider: .shared(MultiThreadedEventLoopGroup.singleton),
             configuration: configuration

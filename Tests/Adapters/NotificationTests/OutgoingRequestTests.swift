@@ -37,6 +37,32 @@ struct OutgoingRequestTests {
         #expect(server.asked.count == 1)
     }
 
+    @Test("Requests to one checked address share a connection, and another address gets its own")
+    func keptConnection() async throws {
+        let (connections, ip) = (Mutex(0), Mutex("127.0.0.1"))
+        let responder = Proxy()
+        let server = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            .childChannelInitializer { channel in
+                connections.withLock { $0 += 1 }
+                return channel.pipeline.addHandler(responder)
+            }.bind(host: "127.0.0.1", port: 0).get()
+        defer { server.close(promise: nil) }
+        let address = try #require(WebAddress("http://hooks.example:\(server.localAddress?.port ?? 0)/"))
+        let client = GuardedClient(
+            addresses: AddressGuard(allowing: .init(known: ["127.0.0.0/30"])),
+            setting: "networks",
+            lookUp: HostLookUp { _ in [ip.withLock { $0 }] }
+        )
+        func status() async -> Int? {
+            try? await client.send(HTTPClientRequest(url: address.text), to: address, readingAtMost: 100).get().status
+        }
+        for _ in 0..<20 { #expect(await status() == 202) }
+        // A request can begin just before the last one's connection is free.
+        #expect(connections.withLock { $0 } < 10)
+        ip.withLock { $0 = "127.0.0.2" }
+        #expect(await status() == nil)
+    }
+
     /// A proxy that records the CONNECT request, and then answers the tunneled request itself.
     private final class Proxy: ChannelInboundHandler, Sendable {
         typealias InboundIn = ByteBuffer
