@@ -1,4 +1,5 @@
 import ArgumentParser
+import Numbering
 import RegistryClient
 import RegistryContract
 
@@ -62,4 +63,12 @@ struct AccountShow: AsyncParsableCommand {
     @OptionGroup var show: ShowOptions
 
     func run() async throws { try await show.run(\.accounts.show, mail, id: "mail") }
+}
+
+extension RegistryClient {
+    /// Accounts name a customer only by its ID, and people know it by its reference.
+    func id(ofCustomer name: String?) async throws -> String? {
+        guard let name, CustomerID(name) == nil else { return name }
+        return try await v1.customers.show(name)[text: \.id]
+    }
 }

@@ -28,13 +28,19 @@ struct AccountAdd: AsyncParsableCommand {
     @Option(help: ArgumentHelp("The carrier that the user works for. Defaults to your own carrier.", valueName: "ocn"))
     var ocn: String?
 
-    @Option(help: ArgumentHelp("The customer that the user belongs to. Use with --role customer.", valueName: "id"))
+    @Option(
+        help: ArgumentHelp(
+            "The ID or reference of the user's customer. Use with --role customer.",
+            valueName: "customer"
+        )
+    )
     var customer: String?
 
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
         try await write.run { client in
+            let customer = try await client.id(ofCustomer: customer)
             let record = try await client.v1.accounts.create(id: write.request.id) {
                 $0[text: \.mail] = mail
                 $0.fields.name = name
