@@ -250,7 +250,7 @@ class Page:
 
     def approve_anyway(self):
         """Approves all numbers of an order whose verdict suggests rejecting them."""
-        assert self.find("#order-actions .btn-accent").text.startswith("Reject")
+        assert self.find("#port-actions .btn-accent").text.startswith("Reject")
         for part in ["summary", "[name=all]"]:
             self.find("#pick-numbers " + part).send_keys(" ")
         return self.press("Approve numbers")

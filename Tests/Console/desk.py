@@ -72,7 +72,7 @@ def desk_tests(demo, person, pages, look=lambda page, name: None):
         gaining.open("/ports").open("/ports/new").shows("Restored your draft")
         gaining.press("Preview port").shows("10 numbers can be ported").shows("The losing carrier reviews it")
         look(gaining, "checked")
-        path = gaining.press("Port 10 numbers").shows("Port order submitted for 10 numbers").path
+        path = gaining.press("Port 10 numbers").shows("The port of 10 numbers is awaiting a response").path
         assert not gaining.open("/ports/new").find("#list").get_attribute("value"), "the draft outlives its order"
         return path
 
@@ -88,11 +88,10 @@ def desk_tests(demo, person, pages, look=lambda page, name: None):
         losing.approve_anyway()
         follow(gaining.open("/home").shows("1 number to correct"), "PO-58").shows("The account ends in 2")
         inspect(gaining, "correction")
-        gaining.fill(accountNumber="4712").press("Preview port").shows("Calls then go to")
-        correction = gaining.press("Port 1 number").shows("corrects an earlier order").path
-        gaining.open(path).shows("Resubmitted in an order for 1 number")
+        correction = gaining.fill(accountNumber="4712").press("Resubmit port").shows("corrects an earlier one").path
+        gaining.open(path).shows("Resubmitted in a port of 1 number")
         assert "1 number to correct" not in gaining.open("/home").text
-        losing.open(correction).shows("4712").press("Approve all numbers").shows("The port was approved")
+        losing.open(correction).shows("4712").press("Approve port").shows("The port is approved")
 
     def order_with_pin(gaining, customer):
         pin = demo.call("POST", f"/v1/customers/{customer}/pin", key, {"numbers": NUMBERS[10:13]})["pin"]
@@ -100,7 +99,7 @@ def desk_tests(demo, person, pages, look=lambda page, name: None):
         assert pin not in gaining.driver.page_source + gaining.driver.current_url
         assert pin not in gaining.driver.execute_script("return JSON.stringify([localStorage, sessionStorage])")
         look(gaining, "checked-pin")
-        gaining.press("Port 3 numbers").shows("submitted for 3 numbers").shows("without the losing carrier's approval")
+        gaining.press("Port 3 numbers").shows("3 numbers will be ported").shows("PIN verified")
 
     @test("The desk orders from a workbook and with a PIN, corrects a rejection, and each role has a home page")
     def _():

@@ -36,7 +36,7 @@ def merger_tests(demo, person, pages, look=lambda page, name: None):
         losing.click(losing.find("a[href$='/reverse']")).shows("Nothing changes until")
         check_page(losing, losing.path)
         path = inspect(losing, "request").fill(cause="wrong-number").press("Request reversal").path
-        losing.shows("Withdraw request")
+        losing.shows("Cancel request")
 
         gaining.open("/home").shows("Reversal of").click(gaining.find(f"a[href='{path}']"))
         check_page(gaining, path)

@@ -87,11 +87,11 @@ def porting_tests(demo, person, pages):
         page.press("Reject port").shows("was rejected")
         other.open("/ports").shows("The subscriber did not authorize the port").shows("Resubmit by")
         other.click(other.find(link)).shows("Ann called us").press("Resubmit port")
-        page.open("/numbers/" + number).shows("Awaiting response")
-        choices = [b.text for b in page.all(".port-choices button")]
+        page.open("/numbers/" + number).shows("Awaiting response").press("Open the port's page")
+        choices = [b.text for b in page.all("#port button")]
         assert choices == ["Approve port", "Stop port for the customer", "Reject port", "Dispute port"]
         page.press("Approve port").shows("The port is approved")
-        assert not page.all(".port-choices form[action$='/approve'], .port-choices form[action$='/reject']")
+        assert not page.all("#port form[action$='/approve'], #port form[action$='/reject']")
         assert other.open(f"/numbers/{number}/port").find("main .card-head .tag").text == "Approved"
 
     @test("Several numbers are asked for at once, each with its own answer")

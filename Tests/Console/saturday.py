@@ -66,7 +66,7 @@ def order(gaining, look):
     gaining.fill(due="2027-01-16T22:00", reference="PO-7", name="Acme Corp", accountNumber="4711")
     gaining.press("Preview port").shows("The number is not assigned").shows("Sat, Jan 16, 10:00 PM ET")
     look(gaining, "order-checked")
-    gaining.press("Port 300 numbers").shows("Port order submitted for 300 numbers").shows("Waiting for Verizon New York")
+    gaining.press("Port 300 numbers").shows("The port of 300 numbers is awaiting a response").shows("Verizon New York")
     look(gaining, "ordered")
     return gaining.path
 
@@ -83,11 +83,10 @@ def answer(losing, gaining, firm, path, look):
     look(losing, "rejected")
     gaining.open(path).fill(accountNumber="4712")
     look(gaining, "corrected")
-    gaining.press("Preview port").shows("Calls then go to")
-    gaining.press("Port 1 number").shows("Port order submitted for 1 number")
+    gaining.press("Resubmit port").shows("is awaiting a response").shows("corrects an earlier one")
     for address in [link.get_attribute("href") for link in losing.open("/ports").all(".port-table tbody a")]:
         losing.driver.get(address)
-        losing.approve_anyway().shows("The numbers port automatically")
+        losing.approve_anyway().shows("The port is approved")
     look(losing, "agreed")
     gaining.open("/ports").shows("Order for 299 of 300 numbers")
     look(gaining, "gaining-desk")

@@ -172,7 +172,7 @@ def work(desks):
     desks.agree_on_earlier_date(order, "order")
 
     desks.talk(single, "port")
-    assert not losing.all(".port-choices .btn-accent"), "the page recommends approving a wrong account number"
+    assert not losing.all("#port-actions .btn-accent"), "the page recommends approving a wrong account number"
     desks.correct(single, "port", "7301")
     # A single port is due so soon that an earlier date would leave no time for Port now.
     desks.reschedule("port", desks.later).shows("The port is due on")
@@ -181,7 +181,7 @@ def work(desks):
     check_page(losing, single, in_dark=False)
     assert_first_screen(losing, "Approve port")
     losing.press("Approve port").shows("The port is approved").open(single)
-    assert [button.text for button in losing.all(".port-choices button")] == ["Stop port for the customer", "Dispute port"]
+    assert [button.text for button in losing.all("#port button")] == ["Stop port for the customer", "Dispute port"]
     desks.agree_on_earlier_date(single, "port")
 
     noon = desks.earlier.replace(hour=12)
@@ -203,7 +203,7 @@ def work(desks):
     desks.demo.set_clocks(due)
     for number, carrier in [(numbers[0], desks.new), (numbers[109], desks.new), (numbers[110], desks.old)]:
         desks.assert_route(number, carrier)
-    gaining.open(order).wait(lambda: gaining.find("#port-order .card-head .tag").text == "Completed", "it is not done")
+    gaining.open(order).wait(lambda: gaining.find("#port .card-head .tag").text == "Completed", "it is not done")
     look(gaining, "order-completed-gaining")
     assert not complaints(losing.driver) and not complaints(gaining.driver)
 

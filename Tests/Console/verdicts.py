@@ -29,7 +29,7 @@ def verdict_tests(demo, pages):
         try:
             page.wait(lambda: "11 ports" in page.open("/ports?q=212587").text, "the queue lacks the ports")
             assert page.shows("6 matching, 2 not").driver.execute_script(VISIBLE_ROWS) >= 10
-            assert page.open("/port-orders/" + order["groups"][0]["order"]).driver.execute_script(BOTTOM, "#order-actions") <= 800
+            assert page.open("/port-orders/" + order["groups"][0]["order"]).driver.execute_script(BOTTOM, "#port-actions") <= 800
             assert page.open("/numbers/" + NUMBERS[0]).driver.execute_script(BOTTOM, ".number-facts") <= 800
             assert page.open("/numbers?q=2125870000-0015").shows("16 numbers").driver.execute_script(VISIBLE_ROWS) >= 12
         finally:
@@ -37,7 +37,7 @@ def verdict_tests(demo, pages):
 
         check_page(page, "/port-orders/" + order["groups"][0]["order"])
         page.shows("6 numbers belong to Example Dental and match. 2 numbers belong to another customer.")
-        page.find("#order-actions .btn-accent").send_keys(Keys.TAB)
+        page.find("#port-actions .btn-accent").send_keys(Keys.TAB)
         assert page.driver.switch_to.active_element.value_of_css_property("outline-style") == "solid"
         page.press("Approve 6, reject 2").shows("The port of 2 numbers that didn't match was rejected")
         states = [row["state"] for row in demo.call("GET", "/v1/port-orders/" + order["groups"][0]["order"], gaining)["numbers"]]

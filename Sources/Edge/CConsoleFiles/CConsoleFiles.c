@@ -348,9 +348,6 @@ static const cconsole_file files[] = {
     {"templates/policy.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/policy.mustache"
     , 0}},
-    {"templates/port-choices.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/port-choices.mustache"
-    , 0}},
     {"templates/port-customer.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-customer.mustache"
     , 0}},
@@ -372,17 +369,14 @@ static const cconsole_file files[] = {
     {"templates/port-objection.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-objection.mustache"
     , 0}},
-    {"templates/port-order-answer.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/port-order-answer.mustache"
-    , 0}},
     {"templates/port-order-numbers.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-order-numbers.mustache"
     , 0}},
-    {"templates/port-order-status.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/port-order-status.mustache"
-    , 0}},
     {"templates/port-page.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-page.mustache"
+    , 0}},
+    {"templates/port-picks.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/port-picks.mustache"
     , 0}},
     {"templates/port-resubmit.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-resubmit.mustache"
@@ -404,6 +398,9 @@ static const cconsole_file files[] = {
     , 0}},
     {"templates/port-rows.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-rows.mustache"
+    , 0}},
+    {"templates/port-status.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/port-status.mustache"
     , 0}},
     {"templates/port-tiles.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-tiles.mustache"

@@ -10,13 +10,6 @@ extension TimeZones {
             around: records.now
         ).written(for: records.tables.policy.numbering.customs(of: number.callingCode))
     }
-
-    /// Returns the time zone in which a port order's times are shown, which is the time zone of the order's first
-    /// number.
-    static func zone(of order: PortRecord, in records: Records) -> CivilZone {
-        let first = [order.asked.first, order.agreed.first].compactMap(\.self).min { $0.value < $1.value }
-        return (first ?? order.removals.first?.numbers.first).map { zone(of: $0, in: records) } ?? .utc
-    }
 }
 
 extension Records {

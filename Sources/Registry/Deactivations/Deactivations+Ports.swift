@@ -15,41 +15,39 @@ extension Deactivations {
     ///
     /// - Returns: Whether all of the pending port-ins that this node knows of have ended.
     func stopPorts(to ocn: OCN) async -> Bool {
-        let prefix = RegistryIndex.ports(.gaining, isEnded: false, of: ocn)
-        var isDone = await stopPortOrders(to: ocn)
+        let orders = await stop(
+            RegistryIndex.portOrders(.gaining, isEnded: false, of: ocn),
+            to: ocn,
+            in: PortRecord.self
+        ) {
+            RegistryIndex.portOrder(of: $0).map { RegisterKeys.key(portOrder: $0) }
+        }
+        let numbers = await stop(RegistryIndex.ports(.gaining, isEnded: false, of: ocn), to: ocn, in: NumberRecord.self)
+        {
+            RegistryIndex.portNumber(of: $0).map { RegisterKeys.key($0) }
+        }
+        return orders && numbers
+    }
+
+    private func stop<Home: PortHome & StoredRecord>(
+        _ prefix: [UInt8],
+        to ocn: OCN,
+        in _: Home.Type,
+        key: ([UInt8]) -> RegisterKey?
+    ) async -> Bool {
+        var isDone: Bool = true
         for await rows in records.registers.scan(index: prefix).whole {
-            var stops: [Command<NumberRecord>] = []
-            for row in rows {
-                guard let number = RegistryIndex.portNumber(of: row) else { continue }
-                let key = RegisterKeys.key(number)
-                guard let port = records.local(key, as: NumberRecord.self)?.record.port, port.isOpen,
-                    port.gaining == ocn
-                else { continue }
-                let stop = StopPort(context: records.context(records.ownRequest), gaining: ocn)
-                stops.append(Command(key: key, decide: stop.decide))
+            let stops = rows.compactMap(key).map {
+                Command<Home>(
+                    key: $0,
+                    decide: StopPort(context: records.context(records.ownRequest), gaining: ocn).decide
+                )
             }
             for answer in await records.run(oneOrMore: stops) {
                 do { _ = try answer.finalRefusal() } catch { isDone = false }
-            }
-        }
-        return isDone
-    }
-
-    /// Stops the pending port orders to a carrier, as `stopPorts` does for single ports. A port order that is due
-    /// within a minute cannot be stopped, so the deactivation waits for that order to complete.
-    private func stopPortOrders(to ocn: OCN) async -> Bool {
-        let prefix = RegistryIndex.portOrders(.gaining, isEnded: false, of: ocn)
-        var stops: [Command<PortRecord>] = []
-        for row in await records.registers.scan(index: prefix).whole.collected() {
-            guard let id = RegistryIndex.portOrder(of: row) else { continue }
-            let stop = AdvancePortOrder(context: records.context(records.ownRequest), step: .stop)
-            stops.append(Command(key: RegisterKeys.key(portOrder: id), decide: stop.decide))
-        }
-        var isDone = true
-        for answer in await records.run(oneOrMore: stops) {
-            do { _ = try answer.finalRefusal() } catch { isDone = false }
-            if let order = answer.value?.record, order.state == .moving, order.dueAt > records.now {
-                isDone = false
+                // An order that is due within a minute can't be stopped, so the deactivation waits for it.
+                guard let port = answer.value?.record.asPort(at: records.now) else { continue }
+                if port.state.isOpen, port.gaining == ocn, port.dueAt > records.now { isDone = false }
             }
         }
         return isDone

@@ -19,20 +19,16 @@ package struct PortDeskEvent: Sendable {
     package var audience: NumberEvent { NumberEvent(kind: .port, carriers: [losing, gaining].compactMap(\.self)) }
 
     init?(_ number: NumberVersion) {
-        let record = number.record
-        guard case .remark(let party) = record.portAmendment(after: number.former), let port = record.port else {
+        guard number.record.amendsPort, let (port, former) = number.record.portSteps(after: number.former).last else {
             return nil
         }
-        (kind, subject, version, provenance) = (
-            .remark(by: party), .number(record.number), number.version, record.provenance
-        )
-        (gaining, losing) = (port.gaining, port.losing)
+        self.init(port, after: former, version: number.version)
     }
 
-    init?(_ order: PortRecord, after former: PortRecord?, version: UInt64) {
-        guard case .remark(let party) = former.flatMap(order.amendment) else { return nil }
-        (kind, subject, self.version, provenance) = (.remark(by: party), .order(order.id), version, order.provenance)
-        (gaining, losing) = (order.gaining, order.losing)
+    init?(_ port: PortRecord, after former: PortRecord?, version: UInt64) {
+        guard case .remark(let party) = former.flatMap(port.amendment) else { return nil }
+        (kind, subject, self.version, provenance) = (.remark(by: party), .init(port.address), version, port.provenance)
+        (gaining, losing) = (port.gaining, port.losing)
     }
 
     init?(_ reversal: PortReversalRecord, after former: PortReversalRecord?, version: UInt64) {

@@ -46,28 +46,16 @@ extension Messages {
     private func notices(_ reversal: PortReversalRecord) async -> [AddressedNotice] {
         let numbers = reversal.numbers.isEmpty ? .sortedOnce(reversal.skipped.values.joined()) : reversal.numbers
         guard let notice = reversal.notice, let first = numbers.first else { return [] }
-        let all = OrderedNumbers(first: first, count: numbers.count, order: reversal.id)
-        var listeners = notice.carriers.flatMap(desk).map { OrderListener(addressee: $0, numbers: all) }
-        if notice.kind == .completed {
-            listeners += await self.listeners(to: numbers, id: reversal.id, includingLines: true) {
-                await owners(of: $0, around: reversal.port)
-            }
-            // As with a single port, the number itself is always told, but only once.
-            if !reversal.isWholeOrder, let entry = records.local(RegisterKeys.key(first), as: NumberRecord.self) {
-                listeners.removeAll { $0.address == entry.record.lineAddress }
-                listeners.append(OrderListener(addressee: Addressee(address: entry.record.portAddress), numbers: all))
-            }
-        }
-        let (gaining, losing) = (company(reversal.port.gaining), company(reversal.port.losing))
-        return listeners.oncePerAddress(\.addressee).map { listener in
-            portNotice(
-                .portReversal(notice, listener.numbers, gaining: gaining, losing: losing),
-                cause: "port reversal \(reversal.id.uuid)",
-                to: listener.addressee,
-                of: reversal.port.losing,
-                advice: advice(to: listener.addressee.reader, on: reversal, TimeZones.zone(of: first, in: records)),
-                at: reversal.provenance.time
-            )
+        let (port, zone) = (reversal.port, TimeZones.zone(of: first, in: records))
+        let owners: Owners = { notice.kind == .completed ? await self.owners(of: $0, around: port) : [] }
+        var subject = PortSubject(first: first, gaining: company(port.gaining), losing: company(port.losing))
+        let cause: String = "port reversal \(reversal.id.uuid)"
+        return await listeners(notice.carriers, numbers, owners, reversal.isWholeOrder ? .ifUnreached : .always).map {
+            (subject.first, subject.count) = ($0.first, $0.count)
+            var own = AddressedNotice(.portReversal(notice, subject), cause: cause, to: $0.addressee, of: port.losing)
+            own.advice = advice(to: $0.addressee.reader, on: reversal, zone)
+            own.notBefore = morning(for: own.address, at: reversal.provenance.time)
+            return own
         }
     }
 }

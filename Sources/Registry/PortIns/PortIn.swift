@@ -27,8 +27,8 @@ package struct PortIn: Sendable {
 package struct PortInPlan: Sendable {
     package enum Stage: Sendable {
         case planned
-        case port(NumberPort)
-        case order(PortRecord)
+        /// Limited to what the caller may see.
+        case placed(PortRecord)
     }
 
     /// The numbers that have one losing carrier, country, PIN, account and date.
@@ -49,11 +49,13 @@ package struct PortInPlan: Sendable {
         /// Whether the account number comes from the numbers' own rows.
         package internal(set) var hasOwnAccount: Bool = false
         package internal(set) var draft: PortOrderDraft
+        /// The version of the order that was placed.
+        package internal(set) var version: UInt64 = 0
         /// The request that places the order, or `nil` for a single port.
         var orderRequest: RegistryRequest?
         var outline: PortOrders.Outline?
-        /// What an order's PIN covers. Placing the order takes no second hash.
-        var verified: WantedNumbers?
+        /// An order's numbers as they were read. If it has a PIN, they are `nil` until that is verified.
+        var wanted: WantedNumbers?
         /// Whether its port or order comes from an earlier attempt of the request.
         var isReplay = false
 

@@ -40,16 +40,19 @@ extension PortIns {
         }
         let (context, open) = (records.context(request), listed.filter { keys[$0] == nil })
         var held: [TelephoneNumber: NumberRecord] = [:]
-        var requested: [TelephoneNumber: NumberPort] = [:]
+        var read: [TelephoneNumber: NumberRecord] = [:]
+        var requested: [TelephoneNumber: PortRecord] = [:]
         for (number, stored) in zip(open, try await orders.orderBook.latest(open)) {
             let pin = portIn.pins[number] ?? portIn.draft.pin
             let unregistered =
                 pin == nil && stored?.state != .assigned ? ports.numbers.unregistered(number, for: request.caller) : nil
             let record = context.record(toPort: stored, orElse: unregistered)?.settled(at: records.now)
-            held[number] = record
+            (held[number], read[number]) = (record, stored)
             if stored?.requests.entry(for: request.id, of: context.requester)?.operation == .requestPort {
                 keys[number] = .single(number)
-                requested[number] = record?.port.flatMap { $0.gaining == plan.gaining ? $0 : nil }
+                requested[number] = record?.port(for: request.caller, at: records.now).flatMap {
+                    $0.gaining == plan.gaining ? $0 : nil
+                }
             } else if let record, let losing = record.ocn, losing != plan.gaining, !record.isAvailable(at: records.now)
             {
                 // Two numbers can have the same chosen PIN, but an order verifies only one number's.
@@ -87,7 +90,7 @@ extension PortIns {
             guard let key = keys[first], let numbers = members.removeValue(forKey: key)?.sorted() else { continue }
             var group = PortInPlan.Group(losing: held[first]?.ocn, numbers: numbers, draft: portIn.draft(for: numbers))
             group.draft.list = list
-            let zone = orders.calendar(of: numbers).zone
+            let zone = ports.calendar(ofOrder: numbers).zone
             let common = portIn.localDue.flatMap { Timestamp(typed: $0, in: zone) } ?? group.draft.dueAt
             group.draft.dueAt = portIn.rows[first]?.dueAt(in: zone, otherwise: common) ?? common
             switch key {
@@ -108,7 +111,12 @@ extension PortIns {
                     && RowKey($0.numbers.first.flatMap { portIn.rows[$0] }) == row
             }):
                 throw RequestFailure.rejected(.requestIDReused(.requestPort))
-            case .shared: if group.draft.needsOrder { group.orderRequest = free.popFirst().map { slots[$0] } }
+            case .shared where group.draft.needsOrder:
+                group.orderRequest = free.popFirst().map { slots[$0] }
+                if group.draft.pin == nil {
+                    group.wanted = WantedNumbers(numbers: numbers, records: numbers.map { read[$0] })
+                }
+            case .shared: break
             }
             plan.groups.append(group)
         }

@@ -32,13 +32,17 @@ package struct PortIns: Sendable {
             }
             await outlineOrders(of: &plan)
             await verifyPINs(of: &plan, held, caller)
+            // Only its PIN tells where the numbers of a list without any are.
+            if let text = portIn.localDue, portIn.draft.numbers == nil, let group = plan.groups.first {
+                let zone: CivilZone = ports.calendar(ofOrder: group.wanted?.numbers ?? group.numbers).zone
+                plan.groups[0].draft.dueAt = Timestamp(typed: text, in: zone)
+                await outlineOrders(of: &plan)
+            }
             let planned = plan.groups.filter(\.isPlanned).flatMap(\.wantedNumbers)
             let routes = await PortRouteCheck(of: planned, to: gaining, ports.routes)
             await update(&plan, where: { $0.stage != nil }) { group, plan in
-                if case .order(let order)? = group.stage {
-                    (group.routing, group.idle) = (order.routing, ports.routes.idle(in: order))
-                } else if case .port(let port)? = group.stage {
-                    group.routing.common = port.routing(for: caller)
+                if case .placed(let port)? = group.stage {
+                    (group.routing, group.idle) = (port.routing, port.isInNumber ? [] : ports.routes.idle(in: port))
                 } else if let outline = group.outline {
                     try await check(order: outline, of: &group, in: &plan, routes)
                 } else if let record = held[group.numbers[0]] {
@@ -76,13 +80,19 @@ package struct PortIns: Sendable {
         async throws(RequestFailure)
     {
         guard let request = group.orderRequest else { return }
-        let groundwork = PortOrders.Groundwork(verified: group.verified, routes: routes)
-        let report = try await orders.place(group.draft, to: plan.gaining, on: groundwork, request)
+        let report = try await records.deciding(for: plan.gaining) { [group, gaining = plan.gaining] in
+            if group.isPlaced, let losing = group.losing {
+                return try await orders.replay(group.draft, to: gaining, from: losing, request)
+            }
+            guard let wanted = group.wanted else { throw RequestFailure.unknown }
+            return try await orders.place(group.draft, of: wanted, to: gaining, routes, request)
+        }
         plan.obstacles.merge(report.obstacles) { $1 }
-        guard let order = report.order?.record else {
+        guard let order = report.order else {
             throw .rejected(report.obstacles.min { $0.key < $1.key }?.value.first ?? .notAssigned)
         }
-        group.note(order, isReplay: report.isReplay)
+        group.note(order.record, isReplay: order.isReplay)
+        group.version = order.version
     }
 
     /// Requests the ports that are not orders, and returns their groups by position.
@@ -108,7 +118,7 @@ package struct PortIns: Sendable {
         for ((index, var group), answer) in zip(singles, answers) {
             do throws(RequestFailure) {
                 let entry = try answer.get()
-                guard let port = entry.record.port else { throw .unknown }
+                guard let port = entry.record.port(for: request.caller, at: records.now) else { throw .unknown }
                 group.note(port, isReplay: entry.isReplay)
             } catch {
                 group.outcome = .failure(error)
@@ -165,7 +175,7 @@ package struct PortIns: Sendable {
         let answers = await orders.verify(trials.map(\.trial), for: plan.gaining, by: caller)
         for (index, answer) in zip(trials.map(\.index), answers) {
             switch answer {
-            case .success(let wanted): plan.groups[index].verified = wanted
+            case .success(let wanted): plan.groups[index].wanted = wanted
             case .failure(let failure): plan.groups[index].outcome = .failure(failure)
             }
         }
@@ -177,7 +187,7 @@ package struct PortIns: Sendable {
         in plan: inout PortInPlan,
         _ routes: PortRouteCheck
     ) async throws(RequestFailure) {
-        let wanted = if let verified = group.verified { verified } else { try await orders.read(group.numbers) }
+        guard let wanted = group.wanted else { throw .unknown }
         let (report, place) = try await orders.plan(outline, for: wanted, routes)
         plan.obstacles.merge(report.obstacles) { $1 }
         group.numbers = report.numbers.filter { report.obstacles[$0] == nil }
@@ -235,18 +245,12 @@ extension PortInPlan {
 
 extension PortInPlan.Group {
     /// Includes the numbers that are not portable, because that can change before the order is placed.
-    fileprivate var wantedNumbers: [TelephoneNumber] { verified?.numbers ?? draft.numbers ?? [] }
+    fileprivate var wantedNumbers: [TelephoneNumber] { wanted?.numbers ?? draft.numbers ?? [] }
 
-    mutating func note(_ port: NumberPort, isReplay: Bool) {
-        (outcome, losing) = (.success(.port(port)), port.losing)
-        self.isReplay = isReplay
-        (dueAt, silence) = (port.dueAt, port.hasPIN ? nil : port.silence)
-    }
-
-    mutating func note(_ order: PortRecord, isReplay: Bool) {
-        (outcome, losing, numbers) = (.success(.order(order)), order.losing, order.numbers)
-        self.isReplay = isReplay
-        (dueAt, silence) = (order.dueAt, order.pin == nil ? order.silence : nil)
+    mutating func note(_ port: PortRecord, isReplay: Bool) {
+        (outcome, losing, self.isReplay) = (.success(.placed(port)), port.losing, isReplay)
+        (dueAt, silence) = (port.dueAt, port.pin == nil ? port.silence : nil)
+        if !port.isInNumber { numbers = port.numbers }
     }
 }
 

@@ -17,7 +17,7 @@ public struct PortOrderDraft: Sendable {
     /// order from being placed.
     public var leavesOut: Bool
     /// The earlier order whose rejected, expired or stopped numbers this order requests again, if any.
-    public var corrects: Identifier?
+    var corrects: PortRecord?
     /// See `PortRecord`.
     var list: Identifier?
     /// What the numbers get at the instant of the port. A correction starts from the routing of the earlier order.
@@ -45,26 +45,23 @@ public struct PortOrderDraft: Sendable {
 }
 
 /// The result of checking or placing a draft port order.
-public struct PortOrderReport: Sendable {
+struct PortOrderReport: Sendable {
     /// The order, or `nil` if none was placed.
-    package var order: Versioned<PortRecord>?
+    var order: Versioned<PortRecord>?
     /// All numbers that were requested or that the PIN covers, in ascending order.
-    public var numbers: [TelephoneNumber]
+    var numbers: [TelephoneNumber] = []
     /// The reasons that numbers are not portable. Portable numbers have no entry.
-    package var obstacles: [TelephoneNumber: [Refusal]]
+    var obstacles: [TelephoneNumber: [Refusal]] = [:]
     /// The losing carrier, or `nil` if none of the numbers has a carrier.
-    public var losing: OCN?
+    var losing: OCN?
     /// The routing that the order has or would have, as far as the caller may see it.
-    package var routing = PortOrderRouting.none
+    var routing = PortOrderRouting.none
     /// The fields in which rows had the losing carrier's own values.
-    package var ignoredFields: [NumberField] = []
+    var ignoredFields: [NumberField] = []
     /// The PIN, if a correct one was provided.
     var pin: VerifiedPIN?
     /// The portable numbers that are released or unregistered.
-    package var idle: [TelephoneNumber] = []
-
-    /// Whether an earlier attempt of the request placed the order.
-    package var isReplay: Bool { order?.isReplay == true }
+    var idle: [TelephoneNumber] = []
 }
 
 /// The numbers requested for an order, from a quorum read.

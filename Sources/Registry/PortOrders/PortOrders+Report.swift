@@ -21,7 +21,7 @@ extension PortOrders {
         let losing =
             mainCarrier(of: zip(starts, unregistered).map { $0?.isIdle == true && $1 != nil ? nil : $0 })
             ?? mainCarrier(of: starts)
-        var report = PortOrderReport(order: nil, numbers: wanted.numbers, obstacles: [:], losing: losing)
+        var report = PortOrderReport(numbers: wanted.numbers, losing: losing)
         if let hash = wanted.pinHash { report.pin = VerifiedPIN(hash: hash, coolsUntil: now) }
         for (number, record) in zip(wanted.numbers, starts) {
             var obstacles = NumberRecord.obstacles(

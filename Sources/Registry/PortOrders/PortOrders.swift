@@ -18,21 +18,6 @@ public final class PortOrders: Sendable {
 
     // MARK: - Placing
 
-    /// Checks all numbers in a draft and reports every reason that a number is not portable. This method places no
-    /// order, but a wrong PIN still counts as an attempt.
-    ///
-    /// As is usual in the industry, an order has a single losing carrier. The losing carrier is the carrier that holds
-    /// most of the numbers. Other carriers' numbers are reported with their carrier so that they can be ordered
-    /// separately.
-    package func check(_ draft: PortOrderDraft, _ request: RegistryRequest) async throws(RequestFailure)
-        -> PortOrderReport
-    {
-        guard let gaining = draft.ocn ?? request.caller.ocn else { throw .rejected(.field(.missingOCN)) }
-        return try await records.deciding(for: gaining) {
-            try await plan(draft, to: gaining, request).report
-        }
-    }
-
     /// A draft's report, and the command that places the draft if there is a losing carrier.
     typealias Plan = (report: PortOrderReport, place: PlacePortOrder)
 
@@ -43,39 +28,7 @@ public final class PortOrders: Sendable {
         let request: RegistryRequest
         let listed: [TelephoneNumber]?
         fileprivate let routing: PortOrderRouting.Changes
-        fileprivate let earlier: PortRecord?
         fileprivate var routed: Plan?
-    }
-
-    /// What a list has done for one of its orders.
-    struct Groundwork: Sendable {
-        /// What the order's PIN was found to cover, earlier in the same request.
-        let verified: WantedNumbers?
-        let routes: PortRouteCheck
-    }
-
-    private func plan(
-        _ draft: PortOrderDraft,
-        to gaining: OCN,
-        on groundwork: Groundwork? = nil,
-        _ request: RegistryRequest
-    ) async throws(RequestFailure) -> Plan {
-        let outline = try await outline(draft, to: gaining, request)
-        var wanted = try await read(groundwork?.verified?.numbers ?? outline.listed ?? [])
-        wanted.pinHash = groundwork?.verified?.pinHash
-        if let pin = draft.pin, wanted.pinHash == nil {
-            let trial = PINTrial(pin: pin, listed: outline.listed == nil ? nil : wanted, request: request)
-            wanted = try await verify([trial], for: gaining, by: request.caller)[0].get()
-        }
-        let routes =
-            if let groundwork { groundwork.routes } else {
-                await PortRouteCheck(of: wanted.numbers, to: gaining, ports.routes)
-            }
-        return try await plan(outline, for: wanted, routes)
-    }
-
-    func read(_ numbers: [TelephoneNumber]) async throws(RequestFailure) -> WantedNumbers {
-        WantedNumbers(numbers: numbers, records: try await orderBook.latest(numbers))
     }
 
     func outline(_ draft: PortOrderDraft, to gaining: OCN, _ request: RegistryRequest) async throws(RequestFailure)
@@ -84,8 +37,6 @@ public final class PortOrders: Sendable {
         let listed = draft.numbers.map { [TelephoneNumber].sortedOnce($0) }
         let place = place(draft, listed ?? [], to: gaining, from: gaining, request)
         try refuse(place.refusal(at: records.now))
-        var earlier: PortRecord?
-        if let id = draft.corrects { earlier = try await original(id, gaining: gaining, request.caller) }
         let rows = await ports.numbers.customers.withoutStrangers(
             draft.routing,
             count: listed?.count,
@@ -93,14 +44,7 @@ public final class PortOrders: Sendable {
             for: request.caller
         )
         let own = await ports.routes.withoutLosingValues(rows, gaining: gaining)
-        var outline = Outline(
-            draft: draft,
-            gaining: gaining,
-            request: request,
-            listed: listed,
-            routing: own,
-            earlier: earlier
-        )
+        var outline = Outline(draft: draft, gaining: gaining, request: request, listed: listed, routing: own)
         // Refuse a routing before reading thousands of numbers or trying a PIN, unless only the PIN knows the numbers.
         if let listed { outline.routed = try await routed(listed, in: outline) }
         return outline
@@ -111,7 +55,7 @@ public final class PortOrders: Sendable {
         let (gaining, caller) = (outline.gaining, outline.request.caller)
         var place = place(outline.draft, numbers, to: gaining, from: gaining, outline.request)
         place.routing = try await ports.prepared(outline.routing, for: numbers, to: gaining, isRetry: false, caller)
-        return try plan(place, correcting: outline.earlier)
+        return try plan(place, correcting: outline.draft.corrects)
     }
 
     func plan(_ outline: Outline, for wanted: WantedNumbers, _ routes: PortRouteCheck) async throws(RequestFailure)
@@ -145,7 +89,7 @@ public final class PortOrders: Sendable {
             let rule = "must all be in one country, because each has its own deadlines; place one order for each"
             throw .invalid("numbers", rule: rule)
         }
-        var plan: Plan = (PortOrderReport(order: nil, numbers: [], obstacles: [:], losing: nil), place)
+        var plan: Plan = (PortOrderReport(), place)
         if var inherited = earlier?.routing(forCorrecting: place.numbers) {
             let removed = ports.numbers.customers.removed(among: inherited.customers)
             // A number whose own customer is gone must not go to the order's, so each of the others gets that as its own.
@@ -174,33 +118,28 @@ public final class PortOrders: Sendable {
         }
     }
 
-    /// Places a port order. If a number is not portable and cannot be left out, no order is placed and the report's
-    /// `order` is `nil`.
-    package func place(_ draft: PortOrderDraft, _ request: RegistryRequest) async throws(RequestFailure)
-        -> PortOrderReport
-    {
-        guard let gaining = draft.ocn ?? request.caller.ocn else { throw .rejected(.field(.missingOCN)) }
-        return try await place(draft, to: gaining, on: nil, request)
-    }
-
-    func place(_ draft: PortOrderDraft, to gaining: OCN, on groundwork: Groundwork?, _ request: RegistryRequest)
+    /// Answers a retry. The numbers may already be bound or ported, so only the order shows what the request did.
+    func replay(_ draft: PortOrderDraft, to gaining: OCN, from losing: OCN, _ request: RegistryRequest)
         async throws(RequestFailure) -> PortOrderReport
     {
-        try await records.deciding(for: gaining) { try await store(draft, to: gaining, on: groundwork, request) }
-    }
-
-    private func store(_ draft: PortOrderDraft, to gaining: OCN, on groundwork: Groundwork?, _ request: RegistryRequest)
-        async throws(RequestFailure) -> PortOrderReport
-    {
-        let numbers = [TelephoneNumber].sortedOnce(draft.numbers ?? [])
         let key = RegisterKeys.key(portOrder: Self.id(of: request))
-        // On a retry, the numbers may already be bound or ported, so only the port order's record shows what the
-        // request did.
-        if let placed = try await records.read(key, as: PortRecord.self) {
-            let again = self.place(draft, numbers, to: gaining, from: placed.losing, request)
-            return report(of: try await records.shown(records.run(key, again.decide), at: key, to: request))
-        }
-        var (report, place) = try await plan(draft, to: gaining, on: groundwork, request)
+        let again = place(draft, .sortedOnce(draft.numbers ?? []), to: gaining, from: losing, request)
+        return PortOrderReport(order: try await records.shown(records.run(key, again.decide), at: key, to: request))
+    }
+
+    /// Places an order for the numbers that a port-in has read, which are checked again as they are bound. If one isn't
+    /// portable and can't be left out, the report has no order.
+    func place(
+        _ draft: PortOrderDraft,
+        of wanted: WantedNumbers,
+        to gaining: OCN,
+        _ routes: PortRouteCheck,
+        _ request: RegistryRequest
+    ) async throws(RequestFailure) -> PortOrderReport {
+        var wanted: WantedNumbers = wanted
+        // A PIN can be replaced while the list's other ones are compared.
+        if wanted.pinHash != nil { wanted.records = try await orderBook.latest(wanted.numbers) }
+        var (report, place) = try await plan(outline(draft, to: gaining, request), for: wanted, routes)
         guard report.losing != nil, report.obstacles.count < report.numbers.count,
             draft.leavesOut || report.obstacles.isEmpty
         else { return report }
@@ -214,7 +153,7 @@ public final class PortOrders: Sendable {
             let rule = "span too many ranges for one order; split them into several orders with the same due date"
             throw .invalid("numbers", value: "\(place.numbers.count)", rule: rule)
         }
-        let entry = try await records.run(key, place.decide)
+        let entry = try await records.run(RegisterKeys.key(portOrder: place.id), place.decide)
         // Other nodes continue binding the numbers to the order if this node fails or loses its quorum.
         let bound = try? await bind(entry)
         report.order = (bound ?? entry).visible(to: place.context.caller)
@@ -244,27 +183,15 @@ public final class PortOrders: Sendable {
             details: draft.details,
             remarks: draft.remarks,
             policy: ports.policy,
-            calendar: calendar(of: numbers)
+            calendar: ports.calendar(ofOrder: numbers)
         )
-        (place.corrects, place.list) = (draft.corrects, draft.list)
+        (place.corrects, place.list) = (draft.corrects?.id, draft.list)
         place.isDueAtEarliest = draft.dueAt == nil
         place.routing = draft.routing
         // The PIN's validity is known only after the PIN has been checked.
         if draft.pin != nil { place.pin = VerifiedPIN(hash: nil, coolsUntil: .epoch) }
         place.isWholePIN = draft.pin != nil && draft.numbers == nil
         return place
-    }
-
-    private func report(of entry: Versioned<PortRecord>) -> PortOrderReport {
-        let order = entry.record
-        return PortOrderReport(
-            order: entry,
-            numbers: order.numbers,
-            obstacles: [:],
-            losing: order.losing,
-            routing: order.routing,
-            idle: ports.routes.idle(in: order)
-        )
     }
 
     // MARK: - Reading
@@ -289,13 +216,5 @@ public final class PortOrders: Sendable {
         [order.gaining, order.losing].contains {
             records.denial(of: .listPorts, caller: caller, resource: .init(ocn: $0)) == nil
         }
-    }
-
-    /// Returns the time zone for displaying an order's times.
-    package func zone(of order: PortRecord) -> CivilZone { TimeZones.zone(of: order, in: records) }
-
-    /// Returns the business calendar for the location of an order's numbers.
-    package func calendar(of numbers: [TelephoneNumber]) -> BusinessCalendar {
-        ports.calendar(ofOrder: numbers)
     }
 }

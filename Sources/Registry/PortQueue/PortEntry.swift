@@ -7,6 +7,13 @@ public struct PortEntry: Sendable {
         case order(Identifier)
         /// A request to reverse a port. Both carriers have it in their queues until it is answered.
         case reversal(Identifier)
+
+        init(_ address: PortAddress) {
+            switch address {
+            case .number(let number): self = .number(number)
+            case .order(let id): self = .order(id)
+            }
+        }
     }
 
     /// What the reader has to do about a port.
@@ -92,12 +99,11 @@ public struct PortEntry: Sendable {
         guard record.port?.order == nil, let port = record.asPort(at: now) else { return nil }
         // A merger may have given the number to the gaining carrier since.
         self.init(port, uncorrected: record.ocn == port.gaining ? 0 : 1, customer: record.customer, policy, at: now)
-        isReversed = record.port?.isReversed == true
     }
 
     /// `uncorrected` counts the failed numbers that no later port has requested again.
     init(_ port: PortRecord, uncorrected: Int, customer: CustomerID?, _ policy: PortingPolicy, at now: Timestamp) {
-        subject = port.isInNumber ? .number(port.allNumbers[0]) : .order(port.id)
+        (subject, isReversed) = (Subject(port.address), port.isReversed)
         (list, isSimple, portedNumber) = (port.list, port.isSimple, port.agreed.first)
         numbers = port.allNumbers
         count = port.count > 0 ? port.count : numbers.count

@@ -3,12 +3,9 @@ import Wire
 
 /// Only the losing carrier gets a verdict, and only while it can answer or dispute a port that has no PIN.
 extension PortQueue {
-    package func verdict(on order: PortRecord, for caller: Caller) async -> PortVerdict? {
-        records.mayCompare(caller, as: order.losing) ? await records.verdict(on: order) : nil
-    }
-
-    package func verdict(onPortOf record: NumberRecord, for caller: Caller) -> PortVerdict? {
-        records.mayCompare(caller, as: record.ocn) ? records.verdict(onPortOf: record) : nil
+    package func verdict(on shown: ShownPort, for caller: Caller) async -> PortVerdict? {
+        guard let port = shown.port, port.isInNumber || shown.number == nil else { return nil }
+        return records.mayCompare(caller, as: port.losing) ? await records.verdict(on: port) : nil
     }
 
     /// Adds verdicts to the entries that await the caller's answer, for as many numbers as one order can have.
@@ -17,17 +14,17 @@ extension PortQueue {
         var (entries, budget) = (entries, PortRecord.maximumCount)
         for index in entries.indices where entries[index].task == .respond && entries[index].count <= budget {
             budget -= entries[index].count
-            switch entries[index].subject {
-            case .number(let number):
-                let stored = records.local(RegisterKeys.key(number), as: NumberRecord.self)
-                entries[index].verdict = stored.flatMap { verdict(onPortOf: $0.record, for: caller) }
-            case .order(let id):
-                guard let stored = records.local(RegisterKeys.key(portOrder: id), as: PortRecord.self) else {
-                    continue
+            let shown: ShownPort? =
+                switch entries[index].subject {
+                case .number(let number):
+                    records.local(RegisterKeys.key(number), as: NumberRecord.self).map {
+                        ShownPort($0, for: caller, at: records.now)
+                    }
+                case .order(let id):
+                    records.local(RegisterKeys.key(portOrder: id), as: PortRecord.self).map(ShownPort.init)
+                case .reversal: nil
                 }
-                entries[index].verdict = await verdict(on: stored.record, for: caller)
-            case .reversal: break
-            }
+            if let shown { entries[index].verdict = await verdict(on: shown, for: caller) }
         }
         for index in entries.indices where entries[index].state == .completed {
             guard case .order(let id) = entries[index].subject,

@@ -3,52 +3,7 @@ import Paxos
 import Replication
 import Wire
 
-/// One step in the life of a port or a port order.
-public struct PortEvent: Sendable {
-    public enum Kind: Hashable, Sendable {
-        case requested(hasPIN: Bool)
-        case approved
-        case rejected
-        case disputed
-        case cancelled
-        case restored
-        case resubmitted
-        case rescheduled(to: Timestamp)
-        case dateProposed(Timestamp)
-        /// The proposed date was declined or withdrawn, or it lapsed.
-        case dateKept
-        case remark
-        case corrected
-        /// The gaining carrier chose *Port now*.
-        case broughtForward
-        case rerouted
-        case expired
-        case completed
-        case reversed
-        case reversalRequested(PortReversalRecord.Cause)
-        case reversalApproved
-        case reversalDeclined
-        case reversalWithdrawn
-        /// The port was canceled because its two carriers merged.
-        case merged
-        case dismissed
-        /// The numbers were not portable when the order was placed.
-        case leftOut
-    }
-
-    public let kind: Kind
-    public let time: Timestamp
-    /// The party that acted, or `nil` if a deadline passed.
-    public let party: PortParty?
-    /// The account or API key that acted, or `nil` if no user acted or the reader may not know who did.
-    public var author: String?
-    /// How many of an order's numbers were affected, or `nil` for a single port and for a step of the whole order.
-    public var count: Int?
-    public var cause: PortCause?
-    public var remarks: String?
-}
-
-/// The steps of a port or a port order, oldest first.
+/// The steps of a port, oldest first.
 public struct PortTimeline: Sendable {
     public var events: [PortEvent] = []
     /// Whether older steps were omitted because the record has too many versions.
@@ -67,57 +22,29 @@ extension PortQueue {
     /// The maximum number of versions that are read for a timeline.
     private static let depth: UInt64 = 300
 
-    /// Returns the steps of a number's latest port. The timeline is empty if the caller may not see the port.
-    package func timeline(of entry: Versioned<NumberRecord>, caller: Caller) async -> PortTimeline {
-        guard let port = entry.record.port, entry.record.showsPort(to: caller) else { return PortTimeline() }
-        let versions: [NumberRecord] = await versions(RegisterKeys.key(entry.record.number), through: entry.version)
-        // Earlier ports of the number belong to other parties.
-        // A later port that failed can lie between a port and its reversal.
-        let own = versions.reversed()
-            .filter { !port.isReversed || $0.port?.requestedAt ?? .latest <= port.requestedAt }
-            .prefix { $0.port?.requestedAt == port.requestedAt }.reversed()
-        var timeline = PortTimeline(isCut: own.count == Self.depth)
-        var former = timeline.isCut ? own.first : nil
-        for record in own {
-            guard let port = record.port else { continue }
-            var events = port.events(after: former?.port, record.provenance)
-            if let amendment = record.amendmentEvent(after: former) { events.append(amendment) }
-            if let last = events.indices.last, events[last].cause != nil, port.showsDetails(to: caller) {
-                events[last].remarks = port.details.readable.answer
-            }
-            timeline.events += attributed(events, record.provenance, caller)
-            former = record
+    /// Returns the steps of a port that the caller has read.
+    package func timeline(of shown: ShownPort, caller: Caller) async -> PortTimeline {
+        guard let port = shown.port else { return PortTimeline() }
+        let versions: [PortRecord] = await versions(of: port, shown, caller)
+        var timeline = PortTimeline(isCut: versions.count == Self.depth)
+        var former: PortRecord? = timeline.isCut ? versions.first : nil
+        for version in versions {
+            timeline.events += attributed(version.events(after: former), version.provenance, caller)
+            former = version
         }
         // A deadline may have passed that no node has recorded yet.
-        if let settled = entry.record.settled(at: records.now).port, let former = former?.port {
-            timeline.events += settled.events(after: former, nil)
+        if let former, port.state != former.state {
+            var settled: PortRecord = port
+            (settled.provenance.operation, settled.provenance.time) = (.completePort, records.now)
+            timeline.events += settled.events(after: former)
         }
-        if port.showsDetails(to: caller) {
-            let written = own.map { (details: $0.port?.details ?? .none, provenance: $0.provenance) }
-            timeline.insert(remarks(in: port.details, written, caller))
+        timeline.insert(remarks(in: port.details, versions, caller))
+        if let record = shown.number?.record {
+            timeline.insert(await reversalEvents(.number(record.number), CompletedPort(record.port), caller))
+            for index in timeline.events.indices { timeline.events[index].count = nil }
+            return timeline
         }
-        timeline.insert(await reversalEvents(.number(entry.record.number), CompletedPort(port), caller))
-        return timeline
-    }
-
-    /// Returns the steps of a port order. The timeline is empty if the caller may not see the order.
-    package func timeline(of entry: Versioned<PortRecord>, caller: Caller) async -> PortTimeline {
-        guard portOrders.mayRead(entry.record, caller) else { return PortTimeline() }
-        let versions: [PortRecord] = await versions(
-            RegisterKeys.key(portOrder: entry.record.id),
-            through: entry.version
-        )
-        var timeline = PortTimeline(isCut: entry.version > Self.depth)
-        var former = timeline.isCut ? versions.first?.visible(to: caller) : nil
-        for stored in versions {
-            let order = stored.visible(to: caller)
-            timeline.events += attributed(order.events(after: former), order.provenance, caller)
-            former = order
-        }
-        timeline.insert(
-            remarks(in: entry.record.visible(to: caller).details, versions.map { ($0.details, $0.provenance) }, caller)
-        )
-        for correction in await portOrders.corrections(of: entry.record, caller: caller).orders {
+        for correction in await portOrders.corrections(of: port, caller: caller).orders {
             let first: [PortRecord] = await self.versions(RegisterKeys.key(portOrder: correction.id), through: 1)
             for placed in first {
                 let event = PortEvent(
@@ -129,9 +56,25 @@ extension PortQueue {
                 timeline.insert(attributed([event], placed.provenance, caller))
             }
         }
-        let port = CompletedPort(entry.record, at: records.now)
-        timeline.insert(await reversalEvents(.order(entry.record.id), port, caller))
+        timeline.insert(await reversalEvents(port.address, CompletedPort(port, at: records.now), caller))
         return timeline
+    }
+
+    private func versions(of port: PortRecord, _ shown: ShownPort, _ caller: Caller) async -> [PortRecord] {
+        guard let record = shown.number?.record, let start = record.port?.requestedAt else {
+            let stored: [PortRecord] = await versions(RegisterKeys.key(portOrder: port.id), through: shown.version)
+            return stored.map { $0.visible(to: caller) }
+        }
+        let stored: [NumberRecord] = await versions(RegisterKeys.key(record.number), through: shown.version)
+        // The number's earlier ports belong to other parties. A later one that failed can lie between a port and its reversal.
+        return stored.reversed().filter { !port.isReversed || $0.port?.requestedAt ?? .latest <= start }
+            .prefix { $0.port?.requestedAt == start }.reversed()
+            .compactMap { version in
+                var own: PortRecord? = version.asPort(at: version.updatedAt)
+                own?.answer =
+                    record.port?.showsDetails(to: caller) == true ? version.port?.details.readable.answer : nil
+                return own
+            }
     }
 
     /// Returns the request for a reversal and its answer, if any. The caller must have read the reversal.
@@ -172,11 +115,7 @@ extension PortQueue {
     }
 
     /// The texts come from the present record, because a buyer can't read the versions from before its merger.
-    private func remarks(
-        in details: PortDetails,
-        _ versions: [(details: PortDetails, provenance: Provenance)],
-        _ caller: Caller
-    ) -> [PortEvent] {
+    private func remarks(in details: PortDetails, _ versions: [PortRecord], _ caller: Caller) -> [PortEvent] {
         details.readable.conversation.flatMap { remark in
             let event = PortEvent(kind: .remark, time: remark.time, party: remark.party, remarks: remark.text)
             let first = versions.first {
@@ -203,125 +142,4 @@ extension PortQueue {
             return event
         }
     }
-}
-
-extension NumberRecord {
-    /// Returns the step of a single port that changed its details or dates.
-    fileprivate func amendmentEvent(after former: NumberRecord?) -> PortEvent? {
-        guard let port else { return nil }
-        let time = provenance.time
-        return switch portAmendment(after: former) {
-        case .corrected: PortEvent(kind: .corrected, time: time, party: provenance.party(.gaining))
-        case .rescheduled: PortEvent(kind: .rescheduled(to: port.dueAt), time: time, party: port.changedBy)
-        case .dateProposed:
-            PortEvent(kind: .dateProposed(port.proposedDueAt ?? port.dueAt), time: time, party: .gaining)
-        case .dateKept: PortEvent(kind: .dateKept, time: time, party: port.changedBy)
-        case .remark, nil: nil
-        }
-    }
-}
-
-extension NumberPort {
-    /// Returns the steps from `former` to this port. `provenance` is that of the version that has this port, if any.
-    fileprivate func events(after former: NumberPort?, _ provenance: Provenance?) -> [PortEvent] {
-        guard let former else {
-            let completion = PortEvent(kind: .completed, time: changedAt, party: hasPIN ? nil : changedBy)
-            // A handover completes without a request.
-            if state == .completed, !hasPIN { return [completion] }
-            let request = PortEvent(kind: .requested(hasPIN: hasPIN), time: requestedAt, party: changedBy)
-            return state == .completed ? [request, completion] : [request]
-        }
-        var events: [PortEvent] = []
-        if let approvedAt, approvedAt != former.approvedAt {
-            let isByUser = provenance?.operation == .approvePort
-            events.append(PortEvent(kind: .approved, time: approvedAt, party: isByUser ? changedBy : nil))
-        }
-        if state == .completed, former.isOpen, order == nil, provenance?.operation == .requestPort {
-            events.append(PortEvent(kind: .broughtForward, time: changedAt, party: changedBy))
-        }
-        if state != former.state, let kind = kind(after: former.state) {
-            let isMerged = state == .cancelled && provenance?.operation == .mergeCarriers
-            // A node only carries these steps out.
-            let party = state == .completed || isReversed || isMerged ? nil : changedBy
-            events.append(PortEvent(kind: isMerged ? .merged : kind, time: changedAt, party: party, cause: cause))
-        }
-        if let provenance, provenance.operation == .setRouting, !provenance.isResealed {
-            events.append(PortEvent(kind: .rerouted, time: provenance.time, party: provenance.party(.gaining)))
-        }
-        if isDismissed, !former.isDismissed, let provenance {
-            events.append(PortEvent(kind: .dismissed, time: provenance.time, party: provenance.party(.gaining)))
-        }
-        return events
-    }
-
-    private func kind(after former: PortState) -> PortEvent.Kind? {
-        switch state {
-        case _ where former == .cancelled && state != .requested: .restored
-        case .requested: .resubmitted
-        case .approved: former == .conflict && changedBy == .gaining ? .resubmitted : nil
-        case .conflict: .disputed
-        case .completed: .completed
-        case .rejected: .rejected
-        case .cancelled where isReversed: .reversed
-        case .cancelled: .cancelled
-        case .expired: .expired
-        case .idle, .cooling: nil
-        }
-    }
-}
-
-extension PortRecord {
-    /// Returns the steps from the version `former` to this version.
-    fileprivate func events(after former: PortRecord?) -> [PortEvent] {
-        var events: [PortEvent] = []
-        func add(_ kind: PortEvent.Kind, _ time: Timestamp, _ party: PortParty?, count: Int? = nil) {
-            events.append(PortEvent(kind: kind, time: time, party: party, count: count))
-        }
-        if former == nil { add(.requested(hasPIN: pin != nil), placedAt, changedBy, count: count) }
-        for (index, removal) in removals.enumerated() {
-            // Removals keep their positions, and only ever gain numbers.
-            let added = removal.numbers.count - (former?.removals.dropFirst(index).first?.numbers.count ?? 0)
-            guard added > 0 else { continue }
-            let kind: PortEvent.Kind =
-                removal.obstacle != nil
-                ? .leftOut : removal.state == .rejected ? .rejected : removal.state == .expired ? .expired : .cancelled
-            add(removal.isByMerger ? .merged : kind, removal.at, removal.isByMerger ? nil : removal.by, count: added)
-            events[events.count - 1].cause = removal.cause
-        }
-        if let former {
-            let approved = asked.count >= former.asked.count ? 0 : agreed.count { former.asked.isSortedAndContains($0) }
-            if approved > 0, pin == nil {
-                let isByUser = provenance.operation == .approvePort
-                let party = isByUser ? provenance.party(.losing) : nil
-                add(.approved, isByUser ? provenance.time : min(silenceAt, provenance.time), party, count: approved)
-            }
-            if dueAt != former.dueAt {
-                add(isPortNow(after: former) ? .broughtForward : .rescheduled(to: dueAt), provenance.time, changedBy)
-            }
-            if state == .conflict, former.state != .conflict {
-                add(.disputed, changedAt, changedBy)
-                events[events.count - 1].cause = conflictCause
-            } else if former.state == .conflict, state != .conflict, state.isOpen, approved == 0 {
-                add(provenance.operation == .approvePort ? .approved : .resubmitted, provenance.time, changedBy)
-            }
-            if amendment(after: former) == .corrected { add(.corrected, provenance.time, provenance.party(.gaining)) }
-            if let proposedDueAt, proposedDueAt != former.proposedDueAt {
-                add(.dateProposed(proposedDueAt), provenance.time, .gaining)
-            }
-            if let end = endOfProposal(in: former) { add(.dateKept, end.time, end.party) }
-            if provenance.operation == .setRouting, !provenance.isResealed {
-                add(.rerouted, provenance.time, provenance.party(.gaining))
-            }
-            if state == .completed, former.state != .completed { add(.completed, dueAt, nil, count: count) }
-            if isDismissed, !former.isDismissed { add(.dismissed, provenance.time, provenance.party(.gaining)) }
-        }
-        let note = answer != nil && answer != former?.answer ? answer : remarks != former?.remarks ? remarks : nil
-        if !events.isEmpty { events[0].remarks = note }
-        return events
-    }
-}
-
-extension Provenance {
-    /// The party of an action that only the given carrier or the registry can take.
-    fileprivate func party(_ carrier: PortParty) -> PortParty { role.isForAllCarriers ? .registry : carrier }
 }

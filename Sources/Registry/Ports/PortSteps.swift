@@ -16,12 +16,18 @@ package struct ShownPort: Sendable {
 
     package init(_ entry: Versioned<NumberRecord>, for caller: Caller?, at now: Timestamp) {
         (number, version, isReplay) = (entry, entry.version, entry.isReplay)
-        var record: NumberRecord = entry.record
-        if let stored = record.port {
-            record.port?.details = stored.showsDetails(to: caller) ? stored.details.readable : .none
-            record.port?.routing = stored.routing(for: caller)
-        }
-        port = record.showsPort(to: caller) ? record.asPort(at: now) : nil
+        port = entry.record.showsPort(to: caller) ? entry.record.port(for: caller, at: now) : nil
+    }
+}
+
+extension NumberRecord {
+    /// Returns the port with only the details and the routing that the caller may see.
+    func port(for caller: Caller?, at now: Timestamp) -> PortRecord? {
+        guard let stored = port else { return nil }
+        var record: NumberRecord = self
+        record.port?.details = stored.showsDetails(to: caller) ? stored.details.readable : .none
+        record.port?.routing = stored.routing(for: caller)
+        return record.asPort(at: now)
     }
 }
 
@@ -101,29 +107,52 @@ package struct PortSteps: Sendable {
                 rule: "must have left this port; start a new one for any other"
             )
         }
+        let readable: PortRecord = order.readable
+        // Only values that the gaining carrier's own node can't read may be left behind.
+        if (readable.details, readable.reference) != (order.details, order.reference) {
+            try refuse(records.refusalOfPrivateData(of: order.gaining))
+        }
+        // A retry must arrive at the same numbers, so ignore the order that this request may already have placed.
+        let own: Identifier = PortOrders.id(of: request)
+        let open = await records.registers.reading { PortOrderCorrections(of: order, except: own, in: $0).uncorrected }
         let canceled: [TelephoneNumber] = order.removals.filter { $0.obstacle == nil }.flatMap(\.numbers)
+        let chosen: [TelephoneNumber] = numbers ?? (order.failedNumbers.isEmpty ? canceled : open)
+        guard !chosen.isEmpty else {
+            throw .invalid(
+                "numbers",
+                rule: numbers == nil ? "have all been resubmitted or ported already" : "must name at least one number"
+            )
+        }
         let calendar: BusinessCalendar = ports.calendar(of: order)
         let earliest = ports.policy.following(calendar).deadlines(isSimple: false, calendar, from: records.now).dueAt
         var draft = PortOrderDraft(
             ocn: order.gaining,
-            numbers: numbers ?? (order.failedNumbers.isEmpty ? canceled : nil),
+            numbers: chosen,
             // The gaining carrier's switch may not be ready before a date that it has chosen.
             dueAt: dueAt ?? (order.dueAt > earliest ? order.dueAt : nil),
-            details: details,
+            reference: readable.reference,
+            details: details.completed(from: readable.details),
             remarks: remarks
         )
-        (draft.corrects, draft.routing, draft.list) = (id, routing, order.list)
-        let report: PortOrderReport = try await orders.place(try await orders.completing(draft, request), request)
-        if let placed = report.order { return placed }
-        guard let (number, obstacles) = report.obstacles.min(by: { $0.key < $1.key }) else {
-            throw .rejected(.notAssigned)
+        (draft.corrects, draft.routing, draft.list) = (order, routing, order.list)
+        let plan: PortInPlan = try await orders.portIns.check(PortIn(draft), request)
+        for group in plan.groups { _ = try group.outcome.get() }
+        if let (number, obstacles) = plan.obstacles.min(by: { $0.key < $1.key }) {
+            guard !plan.groups.isEmpty else { throw .rejected(obstacles[0]) }
+            throw .invalid(
+                "numbers",
+                value: "\(number)",
+                rule: "must all be portable (\(obstacles[0].code)); name only those that are"
+            )
         }
-        guard report.obstacles.count < report.numbers.count else { throw .rejected(obstacles[0]) }
-        throw .invalid(
-            "numbers",
-            value: "\(number)",
-            rule: "must all be portable (\(obstacles[0].code)); name only those that are"
-        )
+        guard plan.groups.count == 1 else {
+            throw .invalid("numbers", rule: "now have several carriers; name those of one at a time")
+        }
+        let group: PortInPlan.Group = try await orders.portIns.place(plan, request).groups[0]
+        guard case .placed(let placed) = try group.outcome.get() else { throw .unknown }
+        var entry = Versioned(placed, version: group.version)
+        entry.isReplay = group.isReplay
+        return entry
     }
 }
 

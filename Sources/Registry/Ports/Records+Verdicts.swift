@@ -19,14 +19,6 @@ extension Records {
         return PortVerdict(order.details, lines: lines, answered: order.state == .requested ? Set(order.agreed) : [])
     }
 
-    func verdict(onPortOf record: NumberRecord) -> PortVerdict? {
-        guard let port = record.port, port.isOpen, !port.hasPIN, port.order == nil else { return nil }
-        return PortVerdict(
-            port.details,
-            lines: [(record.number, record.customer.flatMap(localCustomer), record.reference)]
-        )
-    }
-
     func mayCompare(_ caller: Caller, as losing: OCN?) -> Bool {
         caller.isCarrier(losing) && refusalOfPrivateData(of: losing) == nil
             && denial(of: .manageCustomers, caller: caller, resource: .init(ocn: losing)) == nil

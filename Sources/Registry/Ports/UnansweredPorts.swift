@@ -22,7 +22,7 @@ struct UnansweredPorts: Sendable {
                 since: request.placedAt.adding(milliseconds: Self.answerTime),
                 by: .inTurn(request.asked.first?.value ?? 0)
             )
-        } step: { _, request in
+        } step: { request in
             try await records.startUsing(Self.feature)
             return .wait(until: end(of: request))
         }
@@ -39,14 +39,8 @@ struct UnansweredPorts: Sendable {
                 since: request.respondBy.adding(milliseconds: request.verdictBy == nil ? -Self.lastMinute : 0),
                 by: records.isShared ? .everyNode : .inTurn(request.asked.first?.value ?? 0)
             )
-        } step: { item, request in
-            var verdict: PortVerdict?
-            if RegisterKeys.number(item.key) != nil {
-                verdict = item.record(as: NumberRecord.self).flatMap(records.verdict(onPortOf:))
-            } else if let order = item.record(as: PortRecord.self) {
-                verdict = await records.verdict(on: order)
-            }
-            return .decide(rejecting: verdict?.unproven ?? [], request.details)
+        } step: { request in
+            .decide(rejecting: await records.verdict(on: request)?.unproven ?? [], request.details)
         }
     }
 
@@ -60,7 +54,7 @@ struct UnansweredPorts: Sendable {
         every interval: Duration,
         within milliseconds: Int64,
         due: @escaping @Sendable (PortRecord) -> Due?,
-        step: @escaping @Sendable (WorkItem, PortRecord) async throws -> JudgeSilence.Step
+        step: @escaping @Sendable (PortRecord) async throws -> JudgeSilence.Step
     ) -> BackgroundTask {
         BackgroundTask(
             name,
@@ -77,7 +71,7 @@ struct UnansweredPorts: Sendable {
                     guard let request = request(in: item) else { return }
                     let judge = JudgeSilence(
                         context: records.context(records.ownRequest),
-                        step: try await step(item, request)
+                        step: try await step(request)
                     )
                     try await records.run(onPortOf: item, judge.decide, judge.decide)
                 }
@@ -86,7 +80,6 @@ struct UnansweredPorts: Sendable {
     }
 
     /// A number without a customer has no account to compare.
-
     private func request(in item: WorkItem) -> PortRecord? {
         guard let (port, number) = item.port(at: records.now), port.state == .requested,
             number == nil || number?.customer != nil

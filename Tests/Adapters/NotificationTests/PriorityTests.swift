@@ -14,7 +14,7 @@ struct PriorityTests {
             isLock ? .portLockChanged(number: number, isLocked: true) : .released(number: number, until: Sample.noon)
         let events: [NotificationEvent] =
             Array(repeating: bulk, count: 4) + [
-                .portCompleted(number: number, gaining: "Telnyx", losing: "Verizon"),
+                Sample.port(.completed, to: "Telnyx"),
                 .accessCode(code: "7Q4M-K2XD", expires: Sample.seconds(600)),
             ]
         for (index, event) in events.enumerated() {
@@ -31,7 +31,7 @@ struct PriorityTests {
         policy.waitingLimit = 1
         var queue = MessageQueue(node: 1, policy: policy)
         let (writer, number) = (MessageWriter(), Sample.number("12125550123"))
-        let warning = NotificationEvent.portCompleted(number: number, gaining: "Telnyx", losing: "Verizon")
+        let warning = Sample.port(.completed, to: "Telnyx")
         queue.merge(
             QueuedMessage(
                 message: writer.message(warning, cause: "peer", to: .sms(number)),

@@ -227,7 +227,7 @@ struct ProviderTests {
         }
         let number = Sample.number("12125550123")
         let warning = writer.message(
-            .portCompleted(number: number, gaining: "B", losing: "A"),
+            Sample.port(.completed, to: "B"),
             cause: "x",
             to: .voice(number)
         )

@@ -21,11 +21,7 @@ struct SMTPTests {
     @Test("An email arrives with its headers and both text and HTML bodies")
     func arrives() async throws {
         let server = try MailServer()
-        let event = NotificationEvent.portRejected(
-            number: Sample.number("12125550123"),
-            gaining: "Télécom <Ñ> & Søn",
-            reason: "no"
-        )
+        let event = Sample.port(.disputed(reason: "no"), to: "Télécom <Ñ> & Søn")
         let message = MessageWriter().message(event, cause: "x", to: .mail("jane@example.net"))
         #expect(try await provider(server.port).send(message) == .accepted(reference: nil))
         let mail = try server.next()
@@ -39,7 +35,7 @@ struct SMTPTests {
         #expect(parts.headers["From"] == "=?utf-8?B?UsOpZ2lzdHJ5?= <registry@example.net>")
         #expect(
             Parts.decoded(parts.headers["Subject"] ?? "")
-                == "Port of +12125550123 to Télécom <Ñ> & Søn was rejected"
+                == "Port of +12125550123 to Télécom <Ñ> & Søn was disputed"
         )
         guard case .mail(_, let text, let html) = message.content else {
             Issue.record("the message is not an email")

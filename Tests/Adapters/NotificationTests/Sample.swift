@@ -23,37 +23,37 @@ enum Sample {
         let event: NotificationEvent =
             isSecret
             ? .accessCode(code: "7Q4M-K2XD", expires: seconds(600))
-            : .portCompleted(number: number("12125550123"), gaining: "Telnyx LLC", losing: "Verizon")
+            : port(.completed, to: "Telnyx LLC")
         return MessageWriter().message(event, cause: cause, to: .mail(address))
+    }
+
+    static func port(_ kind: PortNotice.Kind, to gaining: String) -> NotificationEvent {
+        .port(kind, PortSubject(first: number("12125550123"), gaining: gaining, losing: "Verizon"))
     }
 
     /// One event of each kind, with `text` in every free-text value.
     static func events(_ text: String) -> [NotificationEvent] {
         let number = number("12125550123")
-        let numbers = OrderedNumbers(first: number, count: 300, order: Identifier(high: 7, low: 7), reference: text)
+        var single = PortSubject(first: number, gaining: text, losing: text)
+        single.due = text
+        var order = single
+        (order.count, order.reference, order.isInNumber) = (300, text, false)
         let reversals: [NotificationEvent] = PortReversalNotice.Kind.allCases.map {
-            .portReversal(.init(kind: $0, carriers: [], reason: text), numbers, gaining: text, losing: text)
+            .portReversal(.init(kind: $0, carriers: [], reason: text), order)
         }
-        return reversals + [
+        let steps: [PortNotice.Kind] = [
+            .requested(hasPIN: false), .requested(hasPIN: true), .approved, .moved, .dateProposed, .dateKept,
+            .remark(by: .gaining), .corrected, .stopped(reason: text, isCanceled: false),
+            .stopped(reason: text, isCanceled: true), .disputed(reason: text), .completed,
+        ]
+        let ports: [NotificationEvent] = steps.flatMap { [.port($0, single), .port($0, order)] }
+        return reversals + ports + [
             .invitation(role: .carrier, inviter: text, code: text, expires: noon),
             .addressInUse(carrier: text), .passwordReset(code: text, expires: noon),
             .accessCode(code: text, expires: noon), .passwordChanged, .wrongPasswords(until: noon),
             .pinChanged(number: number, isSet: true),
             .pinChanged(number: number, isSet: false),
             .contactChanged(number: number, isSet: true), .contactChanged(number: number, isSet: false),
-            .portRequested(number: number, gaining: text, deadline: noon),
-            .portPending(number: number, gaining: text, completes: noon),
-            .portCompleted(number: number, gaining: text, losing: text),
-            .portDisputed(numbers, gaining: text, reason: text),
-            .portRejected(number: number, gaining: text, reason: text), .portStopped(number: number, gaining: text),
-            .portOrderRequested(numbers, gaining: text, due: text),
-            .portOrderApproved(numbers, gaining: text, due: text),
-            .portOrderMoved(.init(first: number, count: 1, order: numbers.order), gaining: text, due: text),
-            .portOrderDateProposed(numbers, gaining: text, due: text),
-            .portOrderDateKept(numbers, gaining: text, due: text),
-            .portRemark(numbers, gaining: text, author: text), .portCorrected(numbers, gaining: text),
-            .portOrderCompleted(numbers, gaining: text, losing: text),
-            .portOrderStopped(numbers, gaining: text, reason: text),
             .wrongPINs(number: number, until: noon), .portLockChanged(number: number, isLocked: true),
             .portLockChanged(number: number, isLocked: false), .released(number: number, until: noon), .test,
             .certificateEnding(ocn: ocn("9104"), ends: noon), .subscriberPasswordReset(number: number),

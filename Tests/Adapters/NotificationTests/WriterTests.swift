@@ -38,28 +38,12 @@ struct WriterTests {
         #expect("\(writer.content(event, channel: .sms))".contains("a porting \(word) was set"))
     }
 
-    @Test("A port's deadline reads as it does in the console")
-    func deadline() {
-        let writer = MessageWriter(zone: { _ in CivilZone(name: "America/New_York", offset: -18_000) })
-        let midnight = Sample.seconds(17 * 3_600)
-        let event = NotificationEvent.portPending(
-            number: Sample.number("12125550123"),
-            gaining: "X",
-            completes: midnight
-        )
-        #expect("\(writer.content(event, channel: .sms))".contains("on Sat, Jan 31, 11:59 PM ET."))
-    }
-
     @Test(
         "A carrier's email has its deadline, what silence means, and a link",
         arguments: [nil, "https://own.example/"]
     )
     func advice(origin: String?) {
-        let event = NotificationEvent.portRequested(
-            number: Sample.number("12125550123"),
-            gaining: "X",
-            deadline: Sample.noon
-        )
+        let event = Sample.port(.requested(hasPIN: false), to: "X")
         let advice = PortAdvice(
             .answer(by: "<Monday>", .approves, mismatches: 3),
             link: .init(origin: origin, path: "/p")
@@ -81,8 +65,7 @@ struct WriterTests {
 
     @Test("Only the gaining carrier is told to choose Port now, and a name's period ends its sentence")
     func earlyStart() {
-        let numbers = OrderedNumbers(first: Sample.number("12125550123"), count: 1, order: Identifier(high: 1, low: 1))
-        let event = NotificationEvent.portRemark(numbers, gaining: "Acme Inc.", author: "X")
+        let event = Sample.port(.remark(by: .losing), to: "Acme Inc.")
         for step in [PortAdvice.Step.prepare, .keepInService, .stopThrough(carrier: "X")] {
             var advice = PortAdvice(step, link: nil)
             advice.earlyStart = .from("Monday")

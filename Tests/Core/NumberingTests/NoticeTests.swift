@@ -49,7 +49,15 @@ struct NoticeTests {
     }
 
     private static func notices(_ record: NumberRecord) -> [NumberNotice] {
-        record.notices(after: nil) { "Company \($0)" }
+        record.notices(after: nil)
+    }
+
+    private static func portNotices(_ record: NumberRecord, after former: NumberRecord? = nil) -> [PortNotice] {
+        record.portSteps(after: former).flatMap { $0.notices(after: $1) }
+    }
+
+    private static func name(_ notice: PortNotice) -> String {
+        NotificationEvent.port(notice.kind, PortSubject(first: number, gaining: "", losing: "")).name
     }
 
     @Test("A number in a port order sends no notification of its own; the order sends one for all")
@@ -60,29 +68,43 @@ struct NoticeTests {
         for (operation, state) in steps {
             var record = Self.record(operation, state)
             record.port?.order = Identifier(high: 7, low: 7)
-            #expect(!record.causesNotices && Self.notices(record).isEmpty)
+            #expect(!record.causesNotices && Self.portNotices(record).isEmpty)
         }
     }
 
-    @Test("Each step of a port notifies the affected parties")
+    @Test("A new or cleared PIN notifies the affected parties")
+    func pins() {
+        #expect(Self.notices(Self.record(.setPIN)).map(\.audience) == [[.subscriber, .customer, .carrier]])
+        #expect(Self.notices(Self.record(.clearPIN)).map(\.audience) == [[.subscriber]])
+    }
+
+    @Test(
+        "Each step of a port notifies its owners and the carriers that didn't take it, under the ID that it had in 0.6.0"
+    )
     func steps() {
-        let everybody: [NumberNotice.Audience] = [.subscriber, .customer, .losingCarrier, .gainingCarrier]
-        let steps: [(Numbering.Operation, PortState?, String, [NumberNotice.Audience])] = [
-            (.setPIN, nil, "pin-changed", [.subscriber, .customer, .carrier]),
-            (.clearPIN, nil, "pin-changed", [.subscriber]),
-            (.requestPort, .requested, "port-requested", everybody),
-            (.requestPort, .cooling, "port-pending", everybody),
-            (.requestPort, .completed, "port-completed", everybody),
-            (.approvePort, .approved, "port-pending", everybody),
-            (.rejectPort, .rejected, "port-rejected", [.subscriber, .customer, .gainingCarrier]),
-            (.cancelPort, .cancelled, "port-stopped", everybody),
-            (.completePort, .completed, "port-completed", everybody),
+        let (losing, gaining) = (Self.verizon, Self.telnyx)
+        let steps: [(Numbering.Operation, PortState?, PortState, PortParty?, String, [OCN])] = [
+            (.requestPort, nil, .requested, .gaining, "port-requested", [losing]),
+            (.requestPort, nil, .requested, .subscriber, "port-requested", [losing, gaining]),
+            (.requestPort, nil, .cooling, .gaining, "port-pending", [losing]),
+            (.requestPort, nil, .completed, .gaining, "port-completed", [losing, gaining]),
+            (.approvePort, .requested, .approved, .losing, "port-pending", [gaining]),
+            (.rejectPort, .requested, .rejected, .losing, "port-rejected", [gaining]),
+            (.disputePort, .approved, .conflict, .losing, "port-rejected", [gaining]),
+            (.resubmitPort, .rejected, .requested, .gaining, "port-requested", [losing]),
+            (.restorePort, .cancelled, .cooling, .gaining, "port-pending", [losing]),
+            (.cancelPort, .requested, .cancelled, .subscriber, "port-stopped", [losing, gaining]),
+            (.completePort, .requested, .approved, nil, "port-pending", [losing, gaining]),
+            (.completePort, .requested, .expired, nil, "port-rejected", [losing, gaining]),
+            (.completePort, .approved, .completed, nil, "port-completed", [losing, gaining]),
         ]
-        for (operation, state, event, audience) in steps {
-            let record = Self.record(operation, state)
-            let notices = Self.notices(record)
-            #expect(record.causesNotices && notices.map(\.event.name) == [event], "\(operation)")
-            #expect(notices.first?.audience == audience, "\(operation)")
+        for (operation, former, state, party, event, carriers) in steps {
+            var record = Self.record(operation, state)
+            record.port?.changedBy = party
+            let notices = Self.portNotices(record, after: Self.record(.requestPort, former))
+            #expect(record.causesNotices && notices.map(Self.name) == [event], "\(operation) \(state)")
+            #expect(notices.first?.carriers == carriers && notices.first?.isForOwners == true, "\(operation) \(state)")
+            #expect(notices.first?.cause == "n12125550123 \(Self.noon.millisecondsSinceEpoch)")
         }
         #expect(!Self.record(.updateNumber, .requested).causesNotices)
         #expect(!Self.record(.allocateNumber).causesNotices)
@@ -92,8 +114,8 @@ struct NoticeTests {
     func folded() {
         var later = Self.record(.suspendNumber, .completed)
         later.provenance.time = Self.noon.adding(days: 2)
-        let first = Self.notices(Self.record(.completePort, .completed))
-        let second = Self.notices(later)
+        let first = Self.portNotices(Self.record(.completePort, .completed))
+        let second = Self.portNotices(later)
         #expect(first == second && first.count == 1)
         later.provenance.time = Self.noon.adding(days: 3)
         #expect(!later.causesNotices)
@@ -107,9 +129,9 @@ struct NoticeTests {
         released.state = .aging
         released.stateUntil = Self.noon.adding(days: 45)
         released.provenance.time = Self.noon.adding(days: 2)
-        let notices = released.notices(after: due) { "Company \($0)" }
-        #expect(notices.map(\.event.name) == ["port-completed", "released"])
-        #expect(notices.first?.losing == Self.verizon && notices.first?.gaining == Self.telnyx)
+        let notices = Self.portNotices(released, after: due)
+        #expect(notices.map(\.kind) == [.completed] && notices.first?.carriers == [Self.verizon, Self.telnyx])
+        #expect(released.notices(after: due).map(\.event.name) == ["released"])
     }
 
     @Test("The subscriber is notified of a changed or removed contact, but not of a pending one or a wrong code")

@@ -100,11 +100,9 @@ extension PortOrderTests {
 
     private func told(_ order: PortRecord, after former: PortRecord) -> [String] {
         order.notices(after: former).map { notice in
-            let event = order.event(
-                notice.kind,
-                .init(first: Self.numbers[0], count: 3, order: order.id),
-                due: "Saturday"
-            ) { "\($0)" }
+            var subject = PortSubject(first: Self.numbers[0], gaining: "", losing: "")
+            subject.isInNumber = false
+            let event = NotificationEvent.port(notice.kind, subject)
             return "\(event.name) \(notice.numbers.count) \(notice.carriers.map(\.description).joined(separator: " "))"
         }
     }

@@ -24,7 +24,7 @@ extension ClassificationTests {
         "PortRecord": """
         id gaining losing state asked agreed removals placedAt respondBy dueAt silence hasIdleNumbers changedAt
         changedBy corrects isDismissed routing pin reschedulings hasLooseEnds proposedDueAt verdictBy stoppableUntil
-        unroutedFrom hasChosenDate isSimple isInNumber conflictCause conflictUntil wasDisputed list
+        unroutedFrom hasChosenDate isSimple isInNumber isReversed conflictCause conflictUntil wasDisputed list
         """,
         "PortRouting": "routingNumber reachability cnam customer",
         "PortReversalRecord":

@@ -129,11 +129,11 @@ struct MirrorTests {
         let notices = await registry.messages.notices(since: .epoch, seen: []).flatMap(\.notices)
         #expect(notices.count == 1 + numbers.count)
         for notice in notices {
-            guard case .portOrderRequested(let ordered, _, _) = notice.event else {
+            guard case .port(.requested, let ordered) = notice.event else {
                 Issue.record("unexpected \(notice.event)"); continue
             }
             let isDesk = if case .mail = notice.address { true } else { false }
-            #expect(ordered.order.uuid == id && ordered.reference == (isDesk ? "PO-77" : nil))
+            #expect(notice.cause.contains(id) && ordered.reference == (isDesk ? "PO-77" : nil))
         }
     }
 

@@ -116,7 +116,7 @@ struct OwnershipTests {
         api.core.clock.advance(days: 1)
         #expect(try await api.ask(.get, path, as: owned.telnyx)["ocn"] == "073H")
         let everyone = home.union([try mail("desk@telnyx.example")])
-        #expect(await owned.notified(of: "port-pending") == everyone)
+        #expect(await owned.notified(of: "port-pending") == home)
         #expect(await owned.notified(of: "port-completed") == everyone)
     }
 }

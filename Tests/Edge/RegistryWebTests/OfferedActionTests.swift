@@ -60,13 +60,13 @@ struct OfferedActionTests {
         #expect(!approved.isSubset(of: waiting) && mixed == waiting.union(approved))
     }
 
-    @Test("A number that was rejected from an open order can't be rejected again on its page")
+    @Test("A number that was rejected from an open order can't be stopped on its page any more")
     func rejectedNumber() async throws {
         let path = try await order(dueInHours: 240)
-        #expect(try await page(numberPath).contains("Reject port"))
+        #expect(try await page(numberPath).contains("Stop port for the customer"))
         let rejection = ["cause": "not-authorised", "number": "\(WebFixture.number)"]
         #expect(try await web.post(path + "/reject", as: .carrier, rejection).status == 303)
-        #expect(try await !page(numberPath).contains("Reject port"))
+        #expect(try await !page(numberPath).contains("Stop port for the customer"))
     }
 
     @Test("The losing carrier can reschedule only while a later date is allowed", arguments: [3, 240])

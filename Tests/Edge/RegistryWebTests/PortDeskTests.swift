@@ -166,6 +166,39 @@ struct PortDeskTests {
         )
     }
 
+    /// Sends the form for the failed numbers, as the port's page has filled it in.
+    private func resubmit(_ path: String, _ edits: [String: String] = [:]) async throws -> WebFixture.Reply {
+        let text = try await page(path)
+        var values = try #require(PageForm.all(in: text, at: path).first { $0.action == path + "/resubmit" }).values
+        values["csv"] = text.firstMatch(of: /id="failed-list"[^>]*>([^<]*)</).map { String($0.1) }
+        values["due"] = text.firstMatch(of: /id="failed-due"[^>]*value="([^"]*)"/).map { String($0.1) }
+        return try await web.post(path + "/resubmit", as: .carrier, values.merging(edits) { $1 })
+    }
+
+    @Test("A refused resubmission keeps its list in its own form, and an empty one requests nothing")
+    func refusedResubmission() async throws {
+        let numbers = try await telnyxNumbers(3).numbers
+        let path = try #require(try await web.portIn(as: .carrier, ["csv": "212-736-0000 to 212-736-0002"]).location)
+        let (id, request) = (try await order(at: path).id, world.request(telnyx))
+        _ = try await registry.ports.take(.reject(.notAuthorised), onOrder: id, numbers: [numbers[0]], request)
+        let refused = try await resubmit(path, ["csv": "\(numbers[1]), \(numbers[0])"])
+        #expect(refused.status == 422 && refused.text.ranges(of: "\(numbers[1]), ").count == 1)
+        #expect(try await resubmit(path, ["csv": ""]).status == 422)
+    }
+
+    @Test("The losing carrier of a single port is told how far it can postpone it")
+    func latestDate() async throws {
+        let request = RegistryFixture.request("ask", web.core.telnyxCaller)
+        _ = try await registry.ports.request(of: WebFixture.number, to: nil, pin: nil, isSimple: false, request)
+        let path = "/numbers/\(WebFixture.number)/port"
+        _ = try await registry.ports.take(
+            .move(to: web.core.clock.now.adding(days: 1)),
+            onPortOf: WebFixture.number,
+            world.request(telnyx)
+        )
+        #expect(try await page(path).contains(/at most \d business days after/))
+    }
+
     @Test("Rejected numbers are corrected on their order's page, and the two orders link to each other")
     func correctedOrder() async throws {
         let numbers = try await telnyxNumbers(4).numbers
@@ -188,9 +221,9 @@ struct PortDeskTests {
         #expect(try await page("/ports").contains("Order for 3 of 4 numbers"))
         let export = try await page("/ports/export")
         #expect(export.contains("1 of 4 numbers rejected: the account") && export.contains(",4,1"), "\(export)")
-        let fields = try WebFixture.portForm(in: rejected).merging(["accountNumber": "4712"]) { $1 }
-        let new = try #require(try await web.portIn(as: .carrier, fields).location)
-        let correction = try await order(at: new)
+        let new = try #require(try await resubmit(path, ["accountNumber": "4712"]).location)
+        let (correction, dueAt) = (try await order(at: new), try await order(at: path).dueAt)
+        #expect(correction.dueAt == dueAt)
         #expect(correction.numbers == [numbers[1]] && correction.details.name == "Zenith")
         #expect(correction.details.accountNumber == "4712")
         let original = try await page(path)
@@ -215,7 +248,7 @@ struct PortDeskTests {
             _ = try await registry.ports.take(.reject(cause), onOrder: id, numbers: Array(rejected), request)
         }
         for expected in [numbers[1..<3], numbers[..<1]] {
-            let placed = try await web.portIn(as: .carrier, WebFixture.portForm(in: try await page(path)))
+            let placed = try await resubmit(path)
             #expect(try await order(at: placed.location).numbers == Array(expected))
         }
     }
@@ -228,8 +261,7 @@ struct PortDeskTests {
         let (id, cause) = (try await order(at: path).id, PortCause.numberNotServed)
         let rejected = Array(numbers[..<2])
         _ = try await registry.ports.take(.reject(cause), onOrder: id, numbers: rejected, world.request(telnyx))
-        let again = typed.merging(["csv": "\(numbers[0])", "corrects": id.uuid]) { $1 }
-        let correction = try #require(try await web.portIn(as: .carrier, again).location)
+        let correction = try #require(try await resubmit(path, ["csv": "\(numbers[0])"]).location)
         _ = try await web.portIn(as: .carrier, ["csv": "\(numbers[3])"])
         _ = try await registry.ports.take(.reject(cause), onPortOf: numbers[3], world.request(telnyx))
         #expect(try await attention("/home") == ["2", "2"])

@@ -87,7 +87,7 @@ struct PortOrderTests {
             try await web.post(path + "/approve", as: .carrier, approval).notice
                 == "The port of 102 numbers was approved."
         )
-        #expect(try await web.ask(.get, path, as: .carrier).text.contains("10 numbers pending"))
+        #expect(try await web.ask(.get, path, as: .carrier).text.contains("must respond for 10 of them"))
 
         // A refused form keeps a tick only on the very range that had it.
         for (last, isKept) in [(9, true), (5, false)] {
@@ -127,6 +127,6 @@ struct PortOrderTests {
         let nonsense = ["cause": "not-authorised", "csv": "the first three"]
         #expect(try await web.post(path + "/reject", as: .carrier, nonsense).status == 422)
         #expect(try await web.post(path + "/approve", as: .carrier, ["csv": "\(numbers[0])"]).status == 303)
-        #expect(try await web.ask(.get, path, as: .carrier).text.contains("200 numbers pending"))
+        #expect(try await web.ask(.get, path, as: .carrier).text.contains("must respond for 200 of them"))
     }
 }

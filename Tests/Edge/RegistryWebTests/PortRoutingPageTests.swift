@@ -165,8 +165,7 @@ struct PortRoutingPageTests {
         let step = PortStep.reject(.notAuthorised)
         _ = try await registry.ports.take(step, onOrder: original.id, numbers: [numbers[0]], telnyx)
         let edits = ["csv": "\(numbers[0])", "due": "2026-02-20T22:00", "cnam": ""]
-        let preview = try await submit(new, on: try await page(path), edits).text
-        let resubmitted = try await submit(new, on: preview, edits.merging(["run": "checked"]) { $1 })
+        let resubmitted = try await submit(path + "/resubmit", on: try await page(path), edits)
         let correctionPath = try #require(resubmitted.location)
         let routing = try await order(at: correctionPath).routing.common
         #expect(routing.cnam == nil && routing.routingNumber == Self.lrn && routing.customer == world.bolt)

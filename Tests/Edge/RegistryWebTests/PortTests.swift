@@ -178,9 +178,4 @@ struct PortTests {
         #expect(handed.status == 303, "\(handed.text)")
         #expect(try await web.ask(.get, path).text.contains("Verizon New York"))
     }
-
-    @Test("Every cause of a rejection or a conflict has words for people", arguments: PortCause.allCases)
-    func causes(cause: PortCause) {
-        #expect(PortWords.causes[cause.rawValue] != nil)
-    }
 }

@@ -140,17 +140,17 @@ struct PortWordingTests {
     func wholeOrder(verb: String) async throws {
         let order = try await order()
         let text = try await page(order, as: .systemAdministrator)
-        for title in ["Approve all numbers", "Cancel port"] {
+        for title in ["Approve port", "Cancel port"] {
             #expect(text.contains("name=\"confirmTitle\" value=\"\(title)\""), "\(title)")
         }
         let forms = PageForm.all(in: text, at: order)
-        var values = try #require(forms.first { $0.values[verb == "reject" ? "picking" : "all"] == "1" }).values
-        (values["all"], values["cause"]) = ("1", "not-authorised")
+        var values = try #require(forms.first { $0.action == "\(order)/\(verb)" }).values
+        values["cause"] = "not-authorised"
         let asking = values.merging(["confirm": "Sure?"]) { $1 }
         let question = try await web.post("\(order)/\(verb)", as: .systemAdministrator, asking)
         #expect(question.text.contains("These numbers stay where they are: \(WebFixture.number)"))
         let reply = try await web.post("\(order)/\(verb)", as: .systemAdministrator, values)
-        #expect(reply.notice == (verb == "reject" ? "The port was rejected." : "The port was canceled."))
+        #expect(reply.notice == "The port of \(WebFixture.number) was \(verb == "reject" ? "rejected" : "canceled").")
     }
 
     @Test("Only the carriers see the remarks on a single rejection, and a resubmission ends them")
@@ -161,7 +161,7 @@ struct PortWordingTests {
         #expect(try await web.post(path + "/port/reject", as: .carrier, long).status == 422)
         #expect(try await web.post(path + "/port/reject", as: .carrier, fields).notice.hasSuffix("was rejected."))
         let shown = try await page(path + "/port")
-        #expect(shown.contains("<dd>&lt;b&gt;Call us</dd>") && shown.contains("<q>&lt;b&gt;Call us</q>"))
+        #expect(shown.ranges(of: "<q>&lt;b&gt;Call us</q>").count == 2, "in the status and in the timeline")
         for visitor in [WebFixture.Visitor.subscriber, .customer, .nobody] {
             #expect(try await !page(path, as: visitor).contains("Call us"))
         }

@@ -37,11 +37,11 @@ struct PortOrderPINTests {
         PortOrderDraft(numbers: numbers, pin: pin, dueAt: fixture.clock.now.adding(days: 1))
     }
 
-    private func place(_ id: String, _ draft: PortOrderDraft) async throws -> PortOrderReport {
+    private func place(_ id: String, _ draft: PortOrderDraft) async throws -> OrderOutcome {
         try await registry.portOrders.place(draft, RegistryFixture.request(id, fixture.telnyxCaller))
     }
 
-    private func check(_ id: String, _ draft: PortOrderDraft) async throws -> PortOrderReport {
+    private func check(_ id: String, _ draft: PortOrderDraft) async throws -> OrderOutcome {
         try await registry.portOrders.check(draft, RegistryFixture.request(id, fixture.telnyxCaller))
     }
 
@@ -107,17 +107,9 @@ struct PortOrderPINTests {
         fixture.clock.advance(seconds: 86_400)
         await registry.portOrders.workOnce()
         var told: [String] = []
-        for cause in await registry.messages.portOrderCauses(since: start, seen: []) {
-            for notice in cause.order.notices(after: cause.former) {
-                let listeners = await registry.messages.listeners(
-                    to: notice.numbers,
-                    of: cause.order,
-                    includingLines: notice.isForLines
-                )
-                for listener in listeners {
-                    told.append("\(notice.kind) \(listener.numbers.count) \(listener.address)")
-                }
-            }
+        for notice in await registry.messages.notices(since: start, seen: []).flatMap(\.notices) {
+            guard case .port(let kind, let subject) = notice.event else { continue }
+            told.append("\(kind) \(subject.count) \(notice.address)")
         }
         #expect(order.count == 3 && told.count == 3, "\(told)")
         #expect(told.allSatisfy { $0.contains("it@acme.example") })

@@ -22,7 +22,7 @@ struct PortOrderTests {
 
     private func request(_ id: String, _ caller: Caller) -> RegistryRequest { RegistryFixture.request(id, caller) }
 
-    private func place(_ id: String = "place", leavesOut: Bool = false) async throws -> PortOrderReport {
+    private func place(_ id: String = "place", leavesOut: Bool = false) async throws -> OrderOutcome {
         let draft = PortOrderDraft(numbers: numbers, dueAt: dueAt, reference: "PO-7", leavesOut: leavesOut)
         return try await fixture.registry.portOrders.place(draft, request(id, fixture.telnyxCaller))
     }
@@ -134,7 +134,8 @@ struct PortOrderTests {
         draft.leavesOut = true
         let second = try await fixture.registry.portOrders.place(draft, request("2", fixture.telnyxCaller))
         #expect(second.order?.record.numbers == Array(self.numbers[1...]))
-        #expect(Set(second.order?.record.removals.compactMap(\.obstacle) ?? []) == ["port-lock", "field"])
+        #expect(Set(second.order?.record.removals.compactMap(\.obstacle) ?? []) == ["port-lock"])
+        #expect(Set(second.obstacles.keys) == [locked, foreign])
     }
 
     @Test("A lock, cancellation, or rejection drops one number from the order, and the others are ported")

@@ -100,8 +100,11 @@ struct PortQueueTests {
         #expect(try await list(.open, gaining).isEmpty)
         let dismissed = try #require(try await world.record(number))
         #expect(dismissed.events(after: rejected.record).isEmpty)
-        let events = await registry.portQueue.timeline(of: Versioned(dismissed, version: version), caller: gaining)
-            .events
+        let events = await registry.portQueue.timeline(
+            of: ShownPort(Versioned(dismissed, version: version), for: gaining, at: .epoch),
+            caller: gaining
+        )
+        .events
         #expect(events.map(\.kind) == [.requested(hasPIN: false), .rejected, .resubmitted, .rejected, .dismissed])
         #expect(events.map(\.author) == [gaining.actor, nil, gaining.actor, nil, gaining.actor])
     }
@@ -146,6 +149,17 @@ struct PortQueueTests {
         try await registry.portOrders.steps.take(.dismiss, at: subject, world.request(caller)).version
     }
 
+    private func resubmit(
+        _ id: Identifier,
+        _ numbers: [TelephoneNumber]?,
+        _ request: RegistryRequest,
+        _ details: PortDetails = .none
+    ) async throws -> PortRecord {
+        try #require(
+            try await registry.portOrders.steps.take(.resubmit(details), at: .order(id), numbers: numbers, request).port
+        )
+    }
+
     @Test("An order's failed numbers ask for attention until corrections or a dismissal cover them")
     func rejectedNumbers() async throws {
         let numbers = try await world.allocate(4, to: world.acme)
@@ -153,13 +167,11 @@ struct PortQueueTests {
         try await reject([numbers[0]], in: id)
         try await step(numbers[1], .cancel, world.user(of: world.acme))
         #expect(try await list(.attention, gaining).first?.failure?.count == 2)
-        var draft = PortOrderDraft(numbers: [numbers[0]], dueAt: world.fixture.clock.now.adding(days: 14))
-        draft.corrects = id
-        let first = try #require(try await registry.portOrders.place(draft, world.request(gaining)).order)
-        #expect(first.record.corrects == id)
+        let first = try await resubmit(id, [numbers[0]], world.request(gaining))
+        #expect(first.corrects == id)
         #expect(try await list(.attention, gaining).first?.failure?.count == 1)
         let corrections = await registry.portOrders.corrections(of: try await world.portOrder(id), caller: gaining)
-        #expect(corrections.orders.map(\.id) == [first.record.id] && corrections.uncorrected == [numbers[1]])
+        #expect(corrections.orders.map(\.id) == [first.id] && corrections.uncorrected == [numbers[1]])
         _ = try await dismiss(.order(id), gaining)
         #expect(try await list(.attention, gaining).isEmpty)
         try await reject([numbers[2]], in: id)
@@ -175,19 +187,15 @@ struct PortQueueTests {
         let numbers = try await world.allocate(2, to: world.acme)
         let id = try await world.order(numbers)
         try await reject([numbers[0]], in: id)
-        var draft = PortOrderDraft(numbers: nil, dueAt: world.fixture.clock.now.adding(days: 14))
-        draft.corrects = id
-        draft.details = try PortDetails(accountNumber: "4712")
         let request = world.request(gaining)
         for _ in 0..<2 {
-            let whole = try await registry.portOrders.completing(draft, request)
-            let order = try #require(try await registry.portOrders.place(whole, request).order?.record)
+            let order = try await resubmit(id, nil, request, PortDetails(accountNumber: "4712"))
             #expect(order.numbers == [numbers[0]] && order.reference == CustomerWorld.secret)
             #expect(order.details == (try PortDetails(name: CustomerWorld.secret, accountNumber: "4712")))
         }
         for caller in [gaining, losing] {
             await #expect(throws: RequestFailure.self) {
-                try await registry.portOrders.completing(draft, world.request(caller))
+                try await resubmit(id, nil, world.request(caller))
             }
         }
     }
@@ -203,9 +211,7 @@ struct PortQueueTests {
         carrier.routingNumber = RegistryFixture.number("\(home)4159990000")
         _ = try await registry.ocns.put(third, carrier, world.request(world.fixture.administrator))
         _ = try await registry.ports.handOver(numbers[0], to: third, world.request(losing))
-        var draft = PortOrderDraft(numbers: [numbers[0]], dueAt: world.fixture.clock.now.adding(days: 14))
-        draft.corrects = id
-        _ = try await registry.portOrders.place(draft, world.request(gaining))
+        _ = try await resubmit(id, [numbers[0]], world.request(gaining))
         let original = try await world.portOrder(id)
         #expect(await registry.portOrders.corrections(of: original, caller: gaining).orders.map(\.losing) == [third])
         #expect(await registry.portOrders.corrections(of: original, caller: losing).orders.isEmpty)
@@ -222,14 +228,15 @@ struct PortQueueTests {
         world.fixture.clock.advance(days: 16)
         for _ in 0..<2 { await registry.portOrders.workOnce() }
         let entry = try await registry.portOrders.show(id, caller: losing)
-        let events = await registry.portQueue.timeline(of: entry, caller: losing).events
+        let events = await registry.portQueue.timeline(of: ShownPort(entry), caller: losing).events
         let kinds: [PortEvent.Kind] = [
             .requested(hasPIN: false), .rejected, .approved, .rescheduled(to: later), .completed,
         ]
         #expect(events.map(\.kind) == kinds && events.map(\.count) == [3, 1, 2, nil, 2])
         #expect(events.map(\.author) == [nil, losing.actor, losing.actor, nil, nil])
         #expect(events.compactMap(\.remarks) == [CustomerWorld.secret, "See the bill"])
-        #expect(await registry.portQueue.timeline(of: entry, caller: auditor).events.allSatisfy { $0.remarks == nil })
+        let audited = ShownPort(try await registry.portOrders.show(id, caller: auditor))
+        #expect(await registry.portQueue.timeline(of: audited, caller: auditor).events.allSatisfy { $0.remarks == nil })
     }
 
     @Test("A queue that is large enough to be cached sorts across pages and shows the clerk's own change at once")

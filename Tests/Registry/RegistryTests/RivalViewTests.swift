@@ -37,7 +37,10 @@ struct RivalViewTests {
     @Test("Lists, counts and searches of ports have only those with a side that the company oversees")
     func ports() async throws {
         _ = try await registry.ports.request(of: numbers[0], to: nil, pin: nil, telnyx)
-        _ = try await registry.portOrders.place(PortOrderDraft(numbers: [numbers[1]], dueAt: nil), telnyx)
+        _ = try await registry.portOrders.place(
+            PortOrderDraft(numbers: [numbers[1]], dueAt: nil, reference: "PO-1"),
+            telnyx
+        )
         let pages = try await answers { try await registry.portQueue.list(.init(limit: 9), caller: $0) }
         #expect(pages.map(\.entries.count) == [2, 2, 0])
         let counts = try await answers {
@@ -58,12 +61,16 @@ struct RivalViewTests {
         let version = try #require(cluster.fixture.registers.local(RegisterKeys.key(numbers[0]))).version
         let entry = Versioned(try NumberRecord(decoding: version.content), version: version.number)
         #expect(
-            await registry.portQueue.timeline(of: entry, caller: asked.caller).events.map(\.author) == [
-                asked.caller.actor
-            ]
+            await registry.portQueue.timeline(of: ShownPort(entry, for: asked.caller, at: .epoch), caller: asked.caller)
+                .events.map(\.author) == [
+                    asked.caller.actor
+                ]
         )
         for reader in [try cluster.alpha.caller, verizon.caller] {
-            #expect(await registry.portQueue.timeline(of: entry, caller: reader).events.map(\.author) == [nil])
+            #expect(
+                await registry.portQueue.timeline(of: ShownPort(entry, for: reader, at: .epoch), caller: reader).events
+                    .map(\.author) == [nil]
+            )
             let history = try await registry.numbers.history(of: numbers[0], caller: reader).entries
             let feed = try await registry.changes.list(from: .beginning, limit: 1_000, caller: reader).changes
             let steps = (history.map(\.provenance) + feed.map(\.provenance)).filter { $0.operation == .requestPort }
@@ -88,9 +95,15 @@ struct RivalViewTests {
     func paging() async throws {
         let other = RegistryFixture.number("\(home)2122200129")
         _ = try await registry.numbers.allocate(other, to: nil, changes: .none, telnyx)
-        _ = try await registry.portOrders.place(PortOrderDraft(numbers: [other], dueAt: nil), verizon)
+        _ = try await registry.portOrders.place(
+            PortOrderDraft(numbers: [other], dueAt: nil, reference: "PO-1"),
+            verizon
+        )
         for number in numbers {
-            _ = try await registry.portOrders.place(PortOrderDraft(numbers: [number], dueAt: nil), telnyx)
+            _ = try await registry.portOrders.place(
+                PortOrderDraft(numbers: [number], dueAt: nil, reference: "PO-1"),
+                telnyx
+            )
         }
         let pages = try await answers {
             try await registry.portQueue.page(.init(limit: 1), from: nil, caller: $0)

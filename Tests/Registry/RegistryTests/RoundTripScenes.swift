@@ -194,8 +194,8 @@ struct RoundTripScenes: Sendable {
         let (id, caller) = (try await world.order(numbers), fixture.verizonCaller)
         return try await fixture.roundTrips {
             let entry = try await registry.portOrders.show(id, caller: caller)
-            _ = await registry.portQueue.timeline(of: entry, caller: caller)
-            _ = await registry.portQueue.verdict(on: entry.record, for: caller)
+            _ = await registry.portQueue.timeline(of: ShownPort(entry), caller: caller)
+            _ = await registry.portQueue.verdict(on: ShownPort(entry), for: caller)
         }
     }
 

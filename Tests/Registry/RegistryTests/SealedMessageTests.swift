@@ -213,7 +213,7 @@ struct SealedMessageTests {
         for (node, reference) in [(own, "PON-7"), (cluster.gamma.registry, nil)] {
             let sent = await notices(at: node).filter { $0.address == contact }
             #expect(sent.map(\.senders) == [nil])
-            guard case .portOrderRequested(let numbers, _, _)? = sent.first?.event else { throw Unexpected() }
+            guard case .port(.requested, let numbers)? = sent.first?.event else { throw Unexpected() }
             #expect(numbers.reference == reference)
         }
     }

@@ -17,22 +17,8 @@ extension EventTemplate {
         case .blockRequested: blockRequested
         case .blockRequestAnswered: blockRequestAnswered
         case .contactChanged(_, let isSet): isSet ? contactSet : contactRemoved
-        case .portRequested: portRequested
-        case .portPending: portPending
-        case .portCompleted: portCompleted
-        case .portRejected: portOpposed("{number}", "rejected")
-        case .portDisputed: portOpposed("{number}{others}", "disputed")
-        case .portStopped: portStopped
-        case .portOrderRequested: portOrderRequested
-        case .portOrderApproved: portOrderApproved
-        case .portOrderMoved: portOrderMoved
-        case .portOrderDateProposed: portOrderDateProposed
-        case .portOrderDateKept: portOrderDateKept
-        case .portRemark: portRemark
-        case .portCorrected: portCorrected
-        case .portOrderCompleted: portOrderCompleted
-        case .portOrderStopped: portOrderStopped
-        case .portReversal(let notice, _, _, _): portReversal(notice.kind)
+        case .port(let kind, let subject): port(kind, isInNumber: subject.isInNumber)
+        case .portReversal(let notice, _): portReversal(notice.kind)
         case .wrongPINs: wrongPINs
         case .portLockChanged(_, let isLocked): isLocked ? portLocked : portUnlocked
         case .released: released
@@ -209,53 +195,6 @@ extension EventTemplate {
         ],
         sms: "{service}: a contact was removed from {number}. " + notYou,
         voice: ["This is {service}. A contact was removed from the number", "{number}", notYou]
-    )
-
-    private static let portRequested = EventTemplate(
-        subject: "Request to port {number} to {gaining}",
-        mail: [
-            "A request was submitted to port {number} to {gaining}. It is decided by {deadline}."
-        ],
-        sms: "{service}: a port of {number} to {gaining} was requested, and is decided by {deadline}.",
-        voice: ["This is {service}. A port to {gaining} was requested for the number", "{number}"]
-    )
-
-    private static let portPending = EventTemplate(
-        subject: "{number} will be ported to {gaining}",
-        mail: [
-            "{number} will be ported to {gaining} on {completes}."
-        ],
-        sms: "{service}: {number} will be ported to {gaining} on {completes}.",
-        voice: ["This is {service}. A port to {gaining} is scheduled for the number", "{number}"]
-    )
-
-    private static let portCompleted = EventTemplate(
-        subject: "{number} was ported to {gaining}",
-        mail: [
-            "{number} was ported from {losing} to {gaining}.",
-            "Any porting {pin} or certificate that the number had is no longer valid.",
-        ],
-        sms: "{service}: {number} was ported from {losing} to {gaining}.",
-        voice: ["This is {service}. A port to {gaining} was completed for the number", "{number}"]
-    )
-
-    private static func portOpposed(_ numbers: String, _ verb: String) -> EventTemplate {
-        EventTemplate(
-            subject: "Port of \(numbers) to {gaining} was \(verb)",
-            mail: ["The request to port \(numbers) to {gaining} was \(verb).", "Reason: {reason}"],
-            sms: "{service}: the port of \(numbers) to {gaining} was \(verb). {reason}",
-            voice: ["This is {service}. A port to {gaining} was \(verb) for the number", "\(numbers)"]
-        )
-    }
-
-    private static let portStopped = EventTemplate(
-        subject: "Port of {number} to {gaining} was canceled",
-        mail: [
-            "The port of {number} to {gaining} was canceled. The number stays with its current carrier.",
-            "If the port used a {pin}, that {pin} is no longer valid.",
-        ],
-        sms: "{service}: the port of {number} to {gaining} was canceled.",
-        voice: ["This is {service}. A port to {gaining} was canceled for the number", "{number}"]
     )
 
     private static let wrongPINs = EventTemplate(

@@ -141,41 +141,18 @@ public struct MessageWriter: Sendable {
             values.merge(["carrier": carrier, "areaCode": areaCode, "purpose": purpose]) { $1 }
         case .blockRequestAnswered(let areaCode, let outcome):
             values.merge(["areaCode": areaCode, "outcome": outcome]) { $1 }
-        case .portRequested(let number, let gaining, let deadline):
-            values.merge(["number": number.description, "gaining": gaining, "deadline": text(deadline, number)]) { $1 }
-        case .portPending(let number, let gaining, let completes):
-            values.merge(["number": number.description, "gaining": gaining, "completes": text(completes, number)]) {
-                $1
+        case .port(let kind, let subject):
+            values.merge(Self.values(of: subject)) { $1 }
+            switch kind {
+            case .stopped(let reason, _), .disputed(let reason): values["reason"] = reason
+            case .remark(let party):
+                values["author"] =
+                    [.gaining: subject.gaining, .losing: subject.losing][party] ?? "A system administrator"
+            default: break
             }
-        case .portCompleted(let number, let gaining, let losing):
-            values.merge(["number": number.description, "gaining": gaining, "losing": losing]) { $1 }
-        case .portRejected(let number, let gaining, let reason):
-            values.merge(["number": number.description, "gaining": gaining, "reason": reason]) { $1 }
-        case .portOrderRequested(let numbers, let gaining, let due),
-            .portOrderApproved(let numbers, let gaining, let due),
-            .portOrderDateProposed(let numbers, let gaining, let due),
-            .portOrderDateKept(let numbers, let gaining, let due),
-            .portOrderMoved(let numbers, let gaining, let due):
-            values.merge(Self.values(of: numbers)) { $1 }
-            values.merge(["gaining": gaining, "due": due]) { $1 }
-        case .portRemark(let numbers, let gaining, let author):
-            values.merge(Self.values(of: numbers)) { $1 }
-            values.merge(["gaining": gaining, "author": author]) { $1 }
-        case .portCorrected(let numbers, let gaining):
-            values.merge(Self.values(of: numbers)) { $1 }
-            values["gaining"] = gaining
-        case .portOrderCompleted(let numbers, let gaining, let losing):
-            values.merge(Self.values(of: numbers)) { $1 }
-            values.merge(["gaining": gaining, "losing": losing]) { $1 }
-        case .portOrderStopped(let numbers, let gaining, let reason),
-            .portDisputed(let numbers, let gaining, let reason):
-            values.merge(Self.values(of: numbers)) { $1 }
-            values.merge(["gaining": gaining, "reason": reason]) { $1 }
-        case .portReversal(let notice, let numbers, let gaining, let losing):
-            values.merge(Self.values(of: numbers)) { $1 }
-            values.merge(["gaining": gaining, "losing": losing, "reason": notice.reason]) { $1 }
-        case .portStopped(let number, let gaining):
-            values.merge(["number": number.description, "gaining": gaining]) { $1 }
+        case .portReversal(let notice, let subject):
+            values.merge(Self.values(of: subject)) { $1 }
+            values["reason"] = notice.reason
         case .certificateEnding(let ocn, let ends):
             values.merge(["ocn": ocn.description, "ends": text(ends, in: homeZone())]) { $1 }
             values["carrier"] = company(ocn) ?? "OCN \(ocn)"
@@ -192,9 +169,12 @@ public struct MessageWriter: Sendable {
         return values.mapValues { String($0.prefix(200)) }
     }
 
-    private static func values(of numbers: OrderedNumbers) -> [String: String] {
-        ["number": numbers.first.description, "others": numbers.others, "reference": numbers.reference]
-            .compactMapValues(\.self)
+    private static func values(of port: PortSubject) -> [String: String] {
+        let others: String = port.count > 2 ? " and \(port.count - 1) others" : port.count == 2 ? " and 1 other" : ""
+        return [
+            "number": port.first.description, "others": others, "reference": port.reference, "gaining": port.gaining,
+            "losing": port.losing, "due": port.due,
+        ].compactMapValues(\.self)
     }
 
     /// The values that a voice call spells out character by character.
@@ -206,8 +186,4 @@ public struct MessageWriter: Sendable {
     }
 
     private func text(_ time: Timestamp, in zone: CivilZone) -> String { zone.words(time, showsYear: true) }
-
-    private func text(_ deadline: Timestamp, _ number: TelephoneNumber) -> String {
-        zone(number).words(deadline: deadline)
-    }
 }

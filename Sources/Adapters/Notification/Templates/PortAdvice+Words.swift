@@ -51,7 +51,7 @@ extension PortAdvice.Step {
             ["Resolve the dispute with the losing carrier by \(deadline), or the port expires."]
         case .testCalls: ["You now provide the service. Place a test call."]
         case .answerReversal(let deadline):
-            ["Approve or decline the request by \(deadline). If you don't answer, the port stands."]
+            ["Approve or reject the request by \(deadline). If you don't answer, the port stands."]
         case .readRemark: ["Read and answer it on the port's page. A remark changes no deadline."]
         case .nothing: ["You don't need to do anything."]
         case .stopOnline(let carrier):

@@ -27,35 +27,9 @@ package enum NotificationEvent: Hashable, Sendable {
     case blockRequestAnswered(areaCode: String, outcome: String)
     /// A subscriber's contact was changed or removed.
     case contactChanged(number: TelephoneNumber, isSet: Bool)
-    /// A carrier requested a port of the number without a PIN.
-    case portRequested(number: TelephoneNumber, gaining: String, deadline: Timestamp)
-    /// A port that was approved, or requested with the correct PIN, will complete at the given time, unless the
-    /// subscriber stops it.
-    case portPending(number: TelephoneNumber, gaining: String, completes: Timestamp)
-    case portCompleted(number: TelephoneNumber, gaining: String, losing: String)
-    /// A port was rejected. `reason` explains why in a complete sentence.
-    case portRejected(number: TelephoneNumber, gaining: String, reason: String)
-    /// The losing carrier put a port in conflict. The event has a rejection's name, as it had in earlier releases.
-    case portDisputed(OrderedNumbers, gaining: String, reason: String)
-    case portStopped(number: TelephoneNumber, gaining: String)
-    /// A carrier placed a port order. `due` is the due date in the numbers' local time.
-    case portOrderRequested(OrderedNumbers, gaining: String, due: String)
-    case portOrderApproved(OrderedNumbers, gaining: String, due: String)
-    /// The order or single port was rescheduled.
-    case portOrderMoved(OrderedNumbers, gaining: String, due: String)
-    /// The gaining carrier asks for the earlier date `due`.
-    case portOrderDateProposed(OrderedNumbers, gaining: String, due: String)
-    /// That request was declined or withdrawn, or it lapsed.
-    case portOrderDateKept(OrderedNumbers, gaining: String, due: String)
-    /// The carrier `author` added a remark. The text stays in the registry, where it is sealed and can be erased.
-    case portRemark(OrderedNumbers, gaining: String, author: String)
-    /// The gaining carrier corrected the details of its request.
-    case portCorrected(OrderedNumbers, gaining: String)
-    case portOrderCompleted(OrderedNumbers, gaining: String, losing: String)
-    /// The numbers were removed from their port order. `reason` explains why in a complete sentence.
-    case portOrderStopped(OrderedNumbers, gaining: String, reason: String)
+    case port(PortNotice.Kind, PortSubject)
     /// The reversal of a port was requested, stopped or completed.
-    case portReversal(PortReversalNotice, OrderedNumbers, gaining: String, losing: String)
+    case portReversal(PortReversalNotice, PortSubject)
     /// Porting by PIN is locked until the given time because of too many wrong PINs.
     case wrongPINs(number: TelephoneNumber, until: Timestamp)
     case portLockChanged(number: TelephoneNumber, isLocked: Bool)
@@ -86,21 +60,8 @@ package enum NotificationEvent: Hashable, Sendable {
         case .blockRequested: "block-requested"
         case .blockRequestAnswered: "block-request-answered"
         case .contactChanged: "contact-changed"
-        case .portRequested: "port-requested"
-        case .portPending: "port-pending"
-        case .portCompleted: "port-completed"
-        case .portRejected, .portDisputed: "port-rejected"
-        case .portStopped: "port-stopped"
-        case .portOrderRequested: "port-order-requested"
-        case .portOrderApproved: "port-order-approved"
-        case .portOrderMoved: "port-order-moved"
-        case .portOrderDateProposed: "port-order-date-proposed"
-        case .portOrderDateKept: "port-order-date-kept"
-        case .portRemark: "port-remark"
-        case .portCorrected: "port-corrected"
-        case .portOrderCompleted: "port-order-completed"
-        case .portOrderStopped: "port-order-stopped"
-        case .portReversal(let notice, _, _, _): "port-reversal-" + notice.kind.rawValue
+        case .port(let kind, let subject): subject.name(of: kind)
+        case .portReversal(let notice, _): "port-reversal-" + notice.kind.rawValue
         case .wrongPINs: "wrong-pins"
         case .portLockChanged: "port-lock-changed"
         case .released: "released"

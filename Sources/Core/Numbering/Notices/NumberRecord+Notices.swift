@@ -6,7 +6,7 @@ extension NumberRecord {
 
     /// Whether this version of the record triggers notifications, because it changed a PIN, password, contact, port or
     /// lock, or released the number. For a port that is part of an order, the order sends the notifications
-    /// (`PortOrderNotice`).
+    /// (`PortNotice`).
     ///
     /// The result depends only on the record, so every node that has this version reaches the same result.
     package var causesNotices: Bool {
@@ -15,6 +15,7 @@ extension NumberRecord {
         switch provenance.operation {
         case .requestPort, .approvePort, .rejectPort, .cancelPort, .resubmitPort, .disputePort:
             return port?.order == nil
+        case .completePort: return port?.order == nil && PortOutcome(of: self) != nil
         case .setPIN, .clearPIN, .restorePort: return true
         case .lockNumber: return stateUntil == nil && state != .available
         case .unlockNumber: return !liftsHold

@@ -12,8 +12,6 @@ package struct AdvancePortOrder: Sendable {
         case ask(without: [String: [TelephoneNumber]])
         /// Records that every number's own record shows the given version of the order.
         case tidy(version: UInt64)
-        /// The gaining carrier was deactivated and cannot receive numbers. See rule A3 of `docs/concepts/RULES.md`.
-        case stop
     }
 
     package var context: CommandContext
@@ -34,10 +32,6 @@ package struct AdvancePortOrder: Sendable {
             case .ask(let unbound): ask(&order, without: unbound, at: time)
             case .tidy(let seen):
                 if seen == version, order == current { tidy(&order, at: time) }
-            case .stop:
-                if order.state.isOpen, order.state != .moving {
-                    order.remove(order.numbers, as: .cancelled, cause: .gainingCarrierInactive, at: time, by: .registry)
-                }
             }
             guard order != current else {
                 return .repeated(current)

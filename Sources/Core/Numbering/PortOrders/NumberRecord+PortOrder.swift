@@ -143,16 +143,6 @@ extension NumberRecord {
     ///
     /// `current` is `nil` for a number that was never allocated. `losing` is the carrier that the order is addressed
     /// to, or `nil` if the losing carrier is not determined yet.
-    package static func obstacles(
-        toOrdering current: NumberRecord?,
-        from losing: OCN?,
-        to gaining: OCN,
-        _ gainingRecord: OCNRecord?,
-        at now: Timestamp
-    ) -> [Refusal] {
-        obstacles(toOrdering: current, from: losing, to: gaining, gainingRecord, at: now, requestedUnder: nil)
-    }
-
     /// With a `plan`, the order can also take an idle number.
     package static func obstacles(
         toOrdering current: NumberRecord?,
@@ -160,7 +150,7 @@ extension NumberRecord {
         to gaining: OCN,
         _ gainingRecord: OCNRecord?,
         at now: Timestamp,
-        requestedUnder plan: NumberingPlan?
+        requestedUnder plan: NumberingPlan? = nil
     ) -> [Refusal] {
         guard let record = current?.settled(at: now), !record.isAvailable(at: now) else {
             return [.notAssigned]

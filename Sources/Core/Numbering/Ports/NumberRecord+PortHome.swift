@@ -50,7 +50,7 @@ extension NumberRecord: PortHome {
         (port.conflictUntil, port.wasDisputed, port.isDismissed) = (
             stored.conflictUntil, stored.wasDisputed, stored.isDismissed
         )
-        (port.changedAt, port.changedBy) = (stored.changedAt, stored.changedBy)
+        (port.changedAt, port.changedBy, port.isReversed) = (stored.changedAt, stored.changedBy, stored.isReversed)
         return port
     }
 

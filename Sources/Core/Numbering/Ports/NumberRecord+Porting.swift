@@ -70,16 +70,12 @@ extension NumberRecord {
     ///
     /// This method does not check or reveal anything about the PIN. `gaining` is `nil` if the gaining carrier is not
     /// known yet, and `gainingRecord` is that carrier's record in the OCN table.
-    package func obstaclesToPorting(to gaining: OCN?, _ gainingRecord: OCNRecord?, at now: Timestamp) -> [Refusal] {
-        obstaclesToPorting(to: gaining, gainingRecord, at: now, requestedUnder: nil)
-    }
-
     /// With a `plan`, the port is a request that the losing carrier answers, which can also take an idle number.
     package func obstaclesToPorting(
         to gaining: OCN?,
         _ gainingRecord: OCNRecord?,
         at now: Timestamp,
-        requestedUnder plan: NumberingPlan?
+        requestedUnder plan: NumberingPlan? = nil
     ) -> [Refusal] {
         let record = settled(at: now)
         let state = record.effectiveState(at: now)

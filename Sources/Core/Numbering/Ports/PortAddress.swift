@@ -10,4 +10,16 @@ package enum PortAddress: Hashable, Sendable, CustomStringConvertible {
         case .order(let id): id.uuid
         }
     }
+
+    /// The path of the port's page.
+    package var path: String {
+        switch self {
+        case .number(let number): "/numbers/\(number)/port"
+        case .order(let id): "/port-orders/" + id.uuid
+        }
+    }
+}
+
+extension PortRecord {
+    package var address: PortAddress { isInNumber ? .number(allNumbers[0]) : .order(id) }
 }

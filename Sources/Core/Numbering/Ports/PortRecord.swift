@@ -51,6 +51,8 @@ package struct PortRecord: RegistryRecord {
     package var isSimple: Bool = false
     /// Whether the port is stored inside its number's record.
     package var isInNumber: Bool = false
+    /// Whether it took place and was undone. Only a number's record knows that.
+    package var isReversed: Bool = false
     /// Why the port is in conflict, and when that makes it expire.
     package var conflictCause: PortCause?
     package var conflictUntil: Timestamp?
@@ -143,6 +145,11 @@ package struct PortRecord: RegistryRecord {
 
     /// Why the port is in conflict, or why the last of its numbers failed.
     package var cause: PortCause? { conflictCause ?? (lastFailure ?? removals.last)?.cause }
+
+    /// The time to show for a deadline. The due date of an order is shown exactly as it was chosen.
+    package func shown(_ time: Timestamp, in zone: CivilZone) -> Timestamp {
+        time == dueAt && !isInNumber ? time : zone.lastMinute(before: time)
+    }
 
     /// When it becomes too late to accept the proposed date.
     package var proposalLapsesAt: Timestamp? { proposedDueAt?.adding(milliseconds: -Self.cutoff) }

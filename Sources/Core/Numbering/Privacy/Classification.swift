@@ -66,7 +66,7 @@ extension PortRecord: ClassifiedRecord {
             "id", "gaining", "losing", "state", "asked", "agreed", "removals", "placedAt", "respondBy", "dueAt",
             "proposedDueAt", "verdictBy", "silence", "hasIdleNumbers", "changedAt", "changedBy", "corrects",
             "isDismissed", "routing", "stoppableUntil", "unroutedFrom", "hasChosenDate", "isSimple", "isInNumber",
-            "conflictCause", "conflictUntil", "wasDisputed", "list",
+            "conflictCause", "conflictUntil", "wasDisputed", "list", "isReversed",
         ]
     )
     package static let narrower = [

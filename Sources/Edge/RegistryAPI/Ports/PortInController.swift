@@ -115,15 +115,16 @@ struct PortInController: Controller {
             $0.kind = group.isOrder ? "order" : "port"
             switch stage {
             case .planned: ($0.state, $0.order) = ("not-placed", nil)
-            case .port(let port): ($0.state, $0.order) = (port.state.rawValue, nil)
-            case .order(let order): ($0.state, $0.order) = (order.state.rawValue, order.id.uuid)
+            case .placed(let port):
+                ($0.state, $0.order) =
+                    port.isInNumber ? (port.status.rawValue, nil) : (port.state.rawValue, port.id.uuid)
             }
             ($0.numbers, $0.hasPIN, $0.accountNumber) = (
                 group.numbers, group.draft.pin != nil, group.draft.details.accountNumber
             )
             ($0.name, $0.postalCode) = (group.draft.details.name, group.draft.details.postalCode)
             ($0.dueAt, $0.silence) = (group.dueAt, group.silence)
-            $0.dueAtLocal = group.dueAt.map { portOrders.calendar(of: group.numbers).zone.clock($0) }
+            $0.dueAtLocal = group.dueAt.map { ports.calendar(ofOrder: group.numbers).zone.clock($0) }
             ($0.routingNumbers, $0.routing) = (group.routingNumbers, Model<API.PlannedRouting>(group.routing.common))
         }
     }

@@ -15,15 +15,12 @@ struct PortReply {
         var head = Model<API.PortStatus> { $0.completesAt = nil }
         var warnings: [PortWarning?] = []
         if let port = shown.port {
-            let zone: CivilZone = registry.portOrders.zone(of: port)
-            var (verdict, reversed): (PortVerdict?, Set<TelephoneNumber>) = (nil, [])
-            if let record = shown.number?.record {
-                verdict = registry.portQueue.verdict(onPortOf: record, for: caller)
-                if record.port?.isReversed == true { reversed = [record.number] }
-            } else if isRead {
-                verdict = await registry.portQueue.verdict(on: port, for: caller)
-                reversed = await registry.portReversals.reversedNumbers(of: port, checksNumbers: true)
-            }
+            let zone: CivilZone = registry.ports.calendar(of: port).zone
+            let verdict = isRead || port.isInNumber ? await registry.portQueue.verdict(on: shown, for: caller) : nil
+            let reversed: Set<TelephoneNumber> =
+                isRead && shown.number == nil
+                ? await registry.portReversals.reversedNumbers(of: port, checksNumbers: true)
+                : Set(port.isReversed ? port.allNumbers : [])
             head = Model(port, zone, verdict: verdict, reversed: reversed)
             if isRead, let desk = [Model<API.CarrierContact>](registry.ports.otherDesk(of: port, for: caller)) {
                 head.otherDesk = desk

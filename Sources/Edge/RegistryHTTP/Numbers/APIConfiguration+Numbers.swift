@@ -63,6 +63,11 @@ extension APIConfiguration {
     private static func explanation(of text: String, _ error: PhoneNumberError) -> String {
         do throws(NumberRange.Problem) {
             if try NumberRange(text) != nil { return "This is a range, but a single number is needed here." }
+            if let dash = text.lastIndex(of: "-"),
+                try NumberRange(text[..<dash] + " to " + text[dash...].dropFirst()) != nil
+            {
+                return "\(error) If this is a range, write “to” between its ends."
+            }
         } catch {
             if error == .backward { return "This looks like a range, but it ends before it starts." }
         }

@@ -18,7 +18,7 @@ struct PortReversalPages: Sendable {
         let requests =
             requestRoutes("/numbers/{number}/reverse") { .number(try $0.number()) }
             + requestRoutes("/port-orders/{id}/reverse") { .order(try $0.identifier()) }
-        return lists + requests + AnswerReversal.Step.allCases.map(answerRoute)
+        return lists + requests + [("approve", .approve), ("reject", .decline), ("cancel", .withdraw)].map(answerRoute)
     }
 
     /// Redirects after a change, to a page whose counts include that change.
@@ -116,8 +116,8 @@ struct PortReversalPages: Sendable {
         return request.page("port-reversal", title: "Port reversal", model, problem: problem)
     }
 
-    private func answerRoute(_ step: AnswerReversal.Step) -> PageRoute {
-        PageRoute(.post, "/port-reversals/{id}/" + step.rawValue, .operation(.reversePort)) { request in
+    private func answerRoute(_ verb: String, _ step: AnswerReversal.Step) -> PageRoute {
+        PageRoute(.post, "/port-reversals/{id}/" + verb, .operation(.reversePort)) { request in
             let id = try request.identifier()
             return try await request.failing(on: show) {
                 let entry = try await reversals.answer(id, step, request.command())

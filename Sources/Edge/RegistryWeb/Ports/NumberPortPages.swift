@@ -70,10 +70,10 @@ struct NumberPortPages: Sendable {
         return try await request.failing(on: page.show) {
             let zone = ports.calendar(of: number).zone
             let entry = try await request.explaining(reader: request.caller, zone: zone) { try await change(number) }
-            let port = entry.record.port
+            let port = entry.record.asPort(at: request.now)
             return request.redirect(
                 afterPortChange: "/numbers/\(number)",
-                notice: done ?? port.map { PortWords.result(of: $0, number, request.site) } ?? "The number has no port."
+                notice: done ?? port.map { PortWords.result(of: $0, request.site) } ?? "The number has no port."
             )
         }
     }

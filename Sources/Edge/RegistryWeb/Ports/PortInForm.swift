@@ -5,7 +5,7 @@ import NumberingLists
 import Registry
 import RegistryHTTP
 
-/// The values of the port-in form, which also corrects an earlier order.
+/// The values of the port-in form.
 struct PortInForm {
     private(set) var portIn: PortIn
     let list: ListedNumbers
@@ -15,7 +15,7 @@ struct PortInForm {
     /// Followed by a losing carrier's OCN, the name of the field for the account number there.
     static let accountPrefix = "account."
 
-    init(_ request: PageRequest, _ pins: PortInPINs, _ orders: PortOrders) async throws {
+    init(_ request: PageRequest, _ pins: PortInPINs) async throws {
         let (form, api) = (request.form, request.site.configuration.api)
         guard pins.common != "" else { throw Explanation.field("pin", "must be entered again") }
         if let problem = pins.list.problem { throw PageRequest.explanation(of: problem) }
@@ -47,7 +47,6 @@ struct PortInForm {
                 remarks: try PortDetails.text(form["remarks"], "remarks", atMost: PortDetails.remarksLength),
                 leavesOut: form["run"] == "rest"
             )
-            draft.corrects = try form.read("corrects", "must be a port order's ID") { Identifier(uuid: $0) }
             draft.routing = try await PortRoutingForm(request: request).orderChanges(with: routed)
             portIn = PortIn(draft)
             (portIn.pins, portIn.isSimple) = (try list.values("PINs", listed, api), !form.flag("complex"))
@@ -62,8 +61,9 @@ struct PortInForm {
         }
         portIn.accounts = Self.accounts(form)
         guard form["due"] != nil else { return }
-        zone = try await orders.zone(of: portIn.draft, request.command())
-        (portIn.draft.dueAt, portIn.localDue) = (try request.dueAt(in: zone), form["due"])
+        zone = list.numbers.min().map { request.site.ports.calendar(of: $0).zone } ?? request.site.pageZone
+        let dueAt: Timestamp = try request.dueAt(in: zone)
+        (portIn.draft.dueAt, portIn.localDue) = (list.numbers.isEmpty ? nil : dueAt, form["due"])
     }
 
     static func accounts(_ form: FormValues) -> [OCN: String?] {
@@ -85,7 +85,7 @@ struct PortInForm {
         let draft = portIn.draft
         add(
             [
-                draft.ocn?.description, draft.pin?.secret, draft.dueAt?.description, draft.reference, draft.remarks,
+                draft.ocn?.description, draft.pin?.secret, portIn.localDue, draft.reference, draft.remarks,
                 portIn.newCustomer?.label, "\(portIn.isSimple) \(list.unread.count)",
             ],
             draft.routing.common
@@ -100,7 +100,7 @@ struct PortInForm {
     /// The model of the `port-in-form` partial, without the list and the PINs.
     static func model(_ form: FormValues, _ request: PageRequest) -> Model {
         var model = PortDetailsModel.fields(form)
-        for name in ["due", "ocn", "reference", "remarks", "corrects", "customerReference"] {
+        for name in ["due", "ocn", "reference", "remarks", "customerReference"] {
             model[name] = form.raw(name) ?? ""
         }
         model["hasOptions"] = ["reference", "remarks", "complex"].contains { form[$0] != nil }
@@ -108,30 +108,7 @@ struct PortInForm {
         (model["needsOCN"], model["isServed"]) = (request.caller?.carrier == nil, request.caller?.role.isServed)
         model["limit"] = ProgressText.grouped(PortRecord.maximumCount)
         model["draftOwner"] = request.caller?.actor ?? ""
-        // The order's page may have a menu of columns for its own list.
-        for name in ["listColumns", "checked", "keptPINs", "pinMask"] { model[name] = "" }
-        return model
-    }
-
-    /// The form that requests an order's failed numbers again, with everything else as it was in that order.
-    static func model(
-        correcting order: PortRecord,
-        _ numbers: [TelephoneNumber],
-        _ zone: CivilZone,
-        _ request: PageRequest
-    ) -> Model {
-        var model = model(FormValues(), request)
-        model.merge(PortDetailsModel.fields(FormValues(), otherwise: order.details)) { _, new in new }
-        model["csv"] = numbers.map(\.description).joined(separator: "\n")
-        model["due"] = order.closesAt > request.now ? String(zone.reading(order.dueAt).description.prefix(16)) : ""
-        model["ocn"] = request.site.carrier(order.gaining)
-        (model["reference"], model["corrects"]) = (order.reference ?? "", order.id.uuid)
-        (model["pinMask"], model["needsPIN"]) = (order.pin == nil ? "" : PortInPINs.mask, order.pin != nil)
-        model["routingForm"] = PortRoutingForm(request: request).model(
-            to: order.gaining,
-            FormValues(),
-            otherwise: order.routing.common
-        )
+        model["checked"] = ""
         return model
     }
 }

@@ -14,7 +14,7 @@ struct PortInModel {
 
     func model(isSubmitted: Bool) -> Model {
         let good = plan.groups.filter { isSubmitted ? $0.isPlaced : $0.stage != nil }
-        let size = PortOrderModel.count(good.reduce(0) { $0 + $1.numbers.count })
+        let size = PortWords.count(good.reduce(0) { $0 + $1.numbers.count })
         let obstructed = plan.obstacles.sorted { $0.key < $1.key }.map { number, obstacles in
             let titles = obstacles.map { Explanation($0, site: site, reader: request.caller, zone: form.zone).title }
             return OutcomeRow(
@@ -34,7 +34,7 @@ struct PortInModel {
             "unusedColumns": form.unusedColumns,
             "newCustomer": plan.newCustomer?.label ?? "",
             "run": isSubmitted || !plan.canBePlaced ? "" : leftOut > 0 ? "rest" : "checked",
-            "leftOut": leftOut > 0 ? PortOrderModel.count(leftOut) : "",
+            "leftOut": leftOut > 0 ? PortWords.count(leftOut) : "",
             "rows": Array(rows.prefix(PortOrderNumbersModel.rowLimit)),
         ]
         return ["results": results, "isFinished": isSubmitted && good.count == plan.groups.count]
@@ -52,22 +52,14 @@ struct PortInModel {
 
     /// What became of the only group.
     var notice: String {
-        let rest = leftOut > 0 ? " Left out: \(PortOrderModel.count(leftOut))." : ""
-        let group = plan.groups[0]
-        let result =
-            group.isOrder
-            ? "Port order submitted for \(PortOrderModel.count(group.numbers.count))." : outlook(of: group)
-        return result + rest + form.unusedColumns
+        let rest = leftOut > 0 ? " Left out: \(PortWords.count(leftOut))." : ""
+        return outlook(of: plan.groups[0]) + rest + form.unusedColumns
     }
 
     func path(of group: PortInPlan.Group) -> String {
-        switch group.stage {
-        case .order(let order): "/port-orders/" + order.id.uuid
-        case .port(let port) where port.isOpen && PageRoute.admits(request.caller, .operation(.listPorts)):
-            PortAddress.number(group.numbers[0]).path
-        case .port: "/numbers/\(group.numbers[0])"
-        case .planned, nil: ""
-        }
+        guard case .placed(let port) = group.stage else { return "" }
+        let hasPage: Bool = port.state.isOpen && PageRoute.admits(request.caller, .operation(.listPorts))
+        return hasPage || !port.isInNumber ? port.address.path : "/numbers/\(group.numbers[0])"
     }
 
     private func model(of group: PortInPlan.Group) -> Model {
@@ -81,28 +73,25 @@ struct PortInModel {
             lrns.isEmpty
             ? "" : PageCountry.terms(" through LRN ") + lrns + (group.routingNumbers.count > 3 ? " and others" : "")
         return [
-            "size": PortOrderModel.count(group.numbers.count), "loser": group.losing.map(site.company) ?? "",
+            "size": PortWords.count(group.numbers.count), "loser": group.losing.map(site.company) ?? "",
             "ranges": site.ranges(group.numbers, limit: 20), "href": path(of: group),
-            "kind": group.isOrder ? "order" : "port",
             "failure": problem.map { $0.sentence + ($0.isUnknown || group.hasWrongPIN ? " " + $0.advice : "") } ?? "",
             "outlook": outlook(of: group),
             "csr": PortDetailsModel.facts(form.portIn.rows.isEmpty ? .none : group.draft.details),
             "calls": group.numbers.isEmpty
                 ? "" : "Calls then go to \(site.company(plan.gaining))\(first)\(through)".asSentence,
             "warnings": (warnings(about: group) + anonymity(of: group)).map { ["text": $0] as Model },
-            "routingFacts": PortRoutingForm(request: request).facts(ofOrder: group.routing, group.numbers),
+            "routingFacts": PortRoutingForm(request: request).facts(group.routing, of: group.numbers),
         ]
     }
 
     private func outlook(of group: PortInPlan.Group) -> String {
-        if case .port(let port) = group.stage { return PortWords.result(of: port, group.numbers[0], site) }
+        if case .placed(let port) = group.stage { return PortWords.result(of: port, site) }
         guard let dueAt = group.dueAt else {
             return "If the \(PageCountry.pin) is right, the number ports at once, unless a hold period applies."
         }
         let zone = site.ports.calendar(ofOrder: group.numbers).zone
-        let due =
-            group.isOrder
-            ? "One order, due \(site.clock(dueAt, zone))." : "One port, due \(site.deadline(dueAt, zone))."
+        let due = "One port, due \(group.isOrder ? site.clock(dueAt, zone) : site.deadline(dueAt, zone))."
         guard let silence = group.silence else { return "\(due) \(PageCountry.pin) verified, so it needs no approval." }
         return due
             + (silence == .approves

@@ -22,7 +22,7 @@ struct PortInPages: Sendable {
     private func submit(_ request: PageRequest) async throws -> Response {
         let pins = await PortInPINs(request)
         return try await request.failing(on: { await page($0, pins, problem: $1) }) {
-            let (form, command) = (try await PortInForm(request, pins, portOrders), try request.command())
+            let (form, command) = (try await PortInForm(request, pins), try request.command())
             var plan = try await request.explaining(reader: request.caller) {
                 try await portOrders.portIns.check(form.portIn, command)
             }
@@ -68,9 +68,7 @@ struct PortInPages: Sendable {
         model["listColumns"] = request.listColumns(of: pins.list.text, after: problem)
         model["routingForm"] = PortRoutingForm(request: request).model(request.form)
         model["accounts"] = Self.accounts(plan, request)
-        let title =
-            request.form["corrects"] != nil
-            ? "Resubmit numbers" : request.caller?.role.isServed == true ? "Port to another carrier" : "Port in"
+        let title = request.caller?.role.isServed == true ? "Port to another carrier" : "Port in"
         return request.page("port-in", title: title, model, problem: problem)
     }
 

@@ -84,18 +84,26 @@ struct PortOrderNumbersModel {
     func page(from first: Int) async throws -> Model {
         let total = order.removals.reduce(order.count) { $0 + $1.numbers.count }
         let rows = try await rows(lines(from: first, limit: Self.numberLimit), isFolded: total > Self.unfoldedLimit)
-        let ticked = Set(tickedRuns)
+        let (ticked, path) = (Set(tickedRuns), order.address.path)
         var model: Model = [
             "rows": rows.map { self.model(of: $0, ticked: ticked) },
             "hasCustomers": rows.contains { $0.customer != nil },
             "hasOwnRouting": rows.contains { $0.routing != .none },
             "hasReasons": rows.contains { !$0.line.reason.isEmpty },
+            "id": order.id.uuid, "ranges": site.ranges(order.numbers, limit: 10),
+            "hasIdleNumbers": order.hasIdleNumbers && order.state == .requested,
+            "downloads": ["csv": path + "/export?format=csv", "xlsx": path + "/export?format=xlsx"] as Model,
+            "removals": order.removals.map { removal -> Model in
+                let (state, reason) = (PortWords.state(removal.state).lowercasedFirst, PortWords.reason(of: removal))
+                return [
+                    "text": "\(PortWords.count(removal.numbers.count)) \(state)" + (reason.isEmpty ? "" : ": " + reason)
+                ]
+            },
         ]
         let last = rows.reduce(first) { $0 + $1.count }
         guard first > 0 || last < total else { return model }
-        let path = "/port-orders/" + order.id.uuid
         model["range"] =
-            "\(ProgressText.grouped(first + 1)) to \(ProgressText.grouped(last)) of \(PortOrderModel.count(total))"
+            "\(ProgressText.grouped(first + 1)) to \(ProgressText.grouped(last)) of \(PortWords.count(total))"
         if first > 0 { model["firstPage"] = path }
         if last < total { model["more"] = path + "?from=\(last)" }
         return model
@@ -131,7 +139,7 @@ struct PortOrderNumbersModel {
         var model: Model = [
             "text": site.words(row.run), "href": isRange ? "" : "/numbers/" + first, "firstNumber": first,
             "endField": Self.endPrefix + row.run.upperBound.digits,
-            "size": isRange ? PortOrderModel.count(row.count) : "",
+            "size": isRange ? PortWords.count(row.count) : "",
             "outcome": PortWords.state(row.line.state).lowercasedFirst,
             "class": PortWords.tag(row.line.state.portState),
             "detail": row.line.reason, "isIn": row.line.state.isOpen, "isTicked": ticked.contains(row.run),

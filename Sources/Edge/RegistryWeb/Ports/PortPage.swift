@@ -23,35 +23,46 @@ struct PortPage: Sendable {
 
     func show(_ address: PortAddress, _ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let (caller, site) = (try request.person(), request.site)
-        var model: Model
-        let (desk, shown, timeline): (PortDeskModel, ShownPort, PortTimeline)
+        let (shown, view): (ShownPort, PortModel?)
         switch address {
         case .number(let number):
-            guard case .held(let entry) = try await numbers.show(number, caller: caller),
-                var card = PortModel(request, entry, next: address.path)
-            else { throw problem ?? Explanation.notFound }
-            if let order = card.port.order, problem == nil,
-                card.port.showsDetails(to: caller) || caller.oversees(card.port.gaining)
-                    || caller.oversees(card.port.losing)
+            guard case .held(let entry) = try await numbers.show(number, caller: caller) else {
+                throw problem ?? Explanation.notFound
+            }
+            if let port = entry.record.port, let order = port.order, problem == nil,
+                port.showsDetails(to: caller) || caller.oversees(port.gaining) || caller.oversees(port.losing)
             {
                 return request.redirect(PortAddress.order(order).path)
             }
-            (shown, timeline) = (
-                ShownPort(entry, for: caller, at: request.now), await queue.timeline(of: entry, caller: caller)
-            )
-            desk = try PortDeskModel(request, address, shown, entry)
-            (card.isOwnPage, card.portNow) = (true, desk.portNow)
-            model = await self.model(of: card, request, caller)
+            shown = ShownPort(entry, for: caller, at: request.now)
+            view = PortModel(request, shown, entry)
         case .order(let id):
             let entry = try await portOrders.show(id, caller: caller)
-            (shown, timeline) = (ShownPort(entry), await queue.timeline(of: entry, caller: caller))
-            desk = try PortDeskModel(request, address, shown, entry)
-            model = try await self.model(of: entry, desk, request, problem)
+            shown = ShownPort(entry)
+            view = PortModel(request, shown, entry)
         }
-        let port: PortRecord = desk.port
-        model.merge(desk.model(problem: problem)) { $1 }
-        model["timeline"] = PortTimelineModel(gaining: port.gaining, losing: port.losing, zone: desk.zone, site: site)
-            .model(timeline)
+        guard let view else { throw problem ?? Explanation.notFound }
+        let (port, verdict) = (view.port, await queue.verdict(on: shown, for: caller))
+        request.country.follow(number: port.allNumbers.first)
+        var model: Model = view.model.merging(view.forms(problem: problem)) { $1 }
+        model.merge(view.answers(to: verdict, at: shown.version)) { $1 }
+        let own: Model =
+            if let record = shown.number?.record { await self.model(of: record, view, caller, problem) } else {
+                try await self.model(ofOrder: view, caller, problem)
+            }
+        model.merge(own) { $1 }
+        (model["version"], model["reschedulings"]) = ("\(shown.version)", "\(port.reschedulings)")
+        model["next"] = address.path
+        (model["isPortOpen"], model["isPorted"]) = (port.state.isOpen, port.state == .completed)
+        (model["reference"], model["remarks"]) = (port.reference ?? "", port.remarks ?? "")
+        model["csr"] = PortDetailsModel.facts(port.details, besideVerdict: verdict != nil)
+        model["verdict"] = verdict.map { PortVerdictModel.make($0, port.details, site) }
+        model["routingFacts"] = PortRoutingForm(request: request).facts(port.routing, of: port.numbers)
+        // Porting teams watch the page when the port is due.
+        let isNear: Bool = port.state == .approved && port.dueAt < request.now.adding(milliseconds: 900_000)
+        model["reload"] = port.state == .placing || port.state == .moving ? "1000" : isNear ? "5000" : ""
+        model["timeline"] = PortTimelineModel(gaining: port.gaining, losing: port.losing, zone: view.zone, site: site)
+            .model(await queue.timeline(of: shown, caller: caller))
         model["nextPort"] = await request.nextPort(after: address)
         model["noRoute"] = PortWarning.waitsForRoute(
             site.ports.unrouted(shown),
@@ -79,68 +90,55 @@ struct PortPage: Sendable {
         return ["rows": rows.rows(others), "zoneNote": PortQueueModel.zoneNote(request.site), "isApart": isApart]
     }
 
-    private func model(of card: PortModel, _ request: PageRequest, _ caller: Caller) async -> Model {
-        let (record, port) = (card.entry.record, card.port)
-        var model: Model = card.model
-        (model["heading"], model["cardID"]) = ("Port of " + request.site.configuration.national(record.number), "port")
-        model["openReversal"] = await PortReversalModel.openRequest(for: record, request)
-        if model["verdict"] == nil, let own = record.asPort(at: request.now),
-            let customer = await queue.customers(of: [record.number], in: own, caller: caller)[record.number]
-        {
-            model["ownCustomer"] = PortDetailsModel.customer(customer)
-        }
-        model["routingFacts"] = PortRoutingForm(request: request).facts(port.routing(for: caller))
+    private func model(of record: NumberRecord, _ view: PortModel, _ caller: Caller, _ problem: Explanation?) async
+        -> Model
+    {
+        let (port, site) = (view.port, view.site)
+        var model: Model = [
+            "heading": "Port of " + site.configuration.national(record.number),
+            "number": site.numberModel(record.number),
+        ]
+        model["reversals"] = await PortReversalModel.openRequest(for: record, view.request)
+        if model["reversals"] == nil { model["reversePath"] = view.reversePath(of: record) }
+        model["ownCustomer"] = await queue.customers(of: [record.number], in: port, caller: caller)[record.number]
+            .map(PortDetailsModel.customer)
         // A merger may have given the number to the gaining carrier since.
-        guard record.ocn != port.gaining else { return model }
-        let refusal: Refusal? = request.site.ports.refusal(of: .resubmit(), on: card.entry, caller: caller)
-        guard refusal == nil || port.needsCorrection && request.may(.resubmitPort, .init(ocn: port.gaining)) else {
-            return model
+        if record.ocn != port.gaining {
+            model["correction"] = view.resubmission(of: port.count == 0 ? [record.number] : [], problem: problem)
         }
-        var form: Model = PortDetailsModel.fields(request.form, otherwise: port.details.readable)
-        form["obstacle"] = refusal.map { Explanation($0, site: request.site).title } ?? ""
-        (form["canDismiss"], form["wasStopped"]) = (
-            port.needsCorrection, port.needsCorrection && port.state == .cancelled
-        )
-        // A port that is still open has a form of its own for the routing.
-        if !port.isOpen {
-            form["routingForm"] = PortRoutingForm(request: request).model(
-                to: port.gaining,
-                request.form,
-                otherwise: port.routing(for: caller)
-            )
-        }
-        model["correction"] = form
         return model
     }
 
-    private func model(
-        of entry: Versioned<PortRecord>,
-        _ desk: PortDeskModel,
-        _ request: PageRequest,
-        _ problem: Explanation?
-    ) async throws -> Model {
-        let (order, caller) = (entry.record, try request.person())
+    private func model(ofOrder view: PortModel, _ caller: Caller, _ problem: Explanation?) async throws -> Model {
+        let (order, request, site) = (view.port, view.request, view.site)
         let first = try request.query.read("from", "must be a row number") {
             Int($0).flatMap { (0...1_000_000) ~= $0 ? $0 : nil }
         }
-        let (shown, verdict) = (
-            PortOrderModel(request: request, order: order, zone: desk.zone), await queue.verdict(on: order, for: caller)
-        )
-        var model = try await shown.page()
-        model.merge(try await PortOrderNumbersModel(request: request, order: order).page(from: first ?? 0)) { $1 }
-        model.merge(try shown.choices(at: entry.version, verdict: verdict, portNow: desk.portNow)) { $1 }
-        model.merge(shown.model(of: await portOrders.corrections(of: order, caller: caller))) { $1 }
-        (model["version"], model["reschedulings"]) = ("\(entry.version)", "\(order.reschedulings)")
-        model["csr"] = PortDetailsModel.facts(order.details, besideVerdict: verdict != nil)
-        model["verdict"] = verdict.map { PortVerdictModel.make($0, order.details, request.site) }
+        var model: Model = try await PortOrderNumbersModel(request: request, order: order).page(from: first ?? 0)
+        (model["heading"], model["isOrder"]) = ("Port of " + PortWords.size(of: order), true)
         model["isPicking"] = problem != nil && request.form.flag(PortStepPages.pickingField)
+        let corrections = await portOrders.corrections(of: order, caller: caller)
+        model["correction"] = view.resubmission(of: corrections.uncorrected, problem: problem)
+        model["original"] = order.corrects.map { PortAddress.order($0).path }
+        model["corrections"] = corrections.orders.map { own -> Model in
+            [
+                "href": own.address.path, "size": PortWords.size(of: own), "tag": PortWords.tag(own.status),
+                "stateText": PortWords.state(own.state),
+            ]
+        }
+        guard let port = CompletedPort(order, at: request.now) else { return model }
+        let reversals = await site.portReversals.reversals(about: order.address, caller: caller)
+        model["reversals"] = reversals.map { PortReversalModel.row($0.record, request) }
+        if !reversals.contains(where: { $0.record.state(at: request.now) == .requested }) {
+            model["reversePath"] = PortReversalModel.requestPath(port, of: order.address, request)
+        }
         return model
     }
 
     private func export(_ request: PageRequest) async throws -> Response {
         let caller = try request.person()
         let order = try await portOrders.show(request.identifier(), caller: caller).record
-        let zone = portOrders.zone(of: order)
+        let zone = request.site.ports.calendar(of: order).zone
         let lines = PortOrderNumbersModel(request: request, order: order).lines()
         let customers = await queue.customers(of: lines.map(\.number), in: order, caller: caller)
         let header = [
@@ -157,15 +155,5 @@ struct PortPage: Sendable {
                 + PortRoutingForm.cells(order.routing.own(of: line.number))
         }
         return TableDownload("port-order-" + order.id.uuid.prefix(8), columns: header, request).response(rows: rows)
-    }
-}
-
-extension PortAddress {
-    /// The path of the port's page.
-    var path: String {
-        switch self {
-        case .number(let number): "/numbers/\(number)/port"
-        case .order(let id): "/port-orders/" + id.uuid
-        }
     }
 }

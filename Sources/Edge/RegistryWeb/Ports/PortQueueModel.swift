@@ -53,10 +53,10 @@ struct PortQueueModel {
     private mutating func row(_ entry: PortEntry) -> Model {
         let zone = zones.zone(of: entry)
         func shown(_ time: Timestamp) -> Timestamp {
-            PortWords.shown(time, orderDueAt: entry.isOrder ? entry.dueAt : nil, zone)
+            entry.isOrder && time == entry.dueAt ? time : zone.lastMinute(before: time)
         }
         let first = entry.numbers.first.map { site.configuration.national($0) } ?? ""
-        let size = PortOrderModel.count(entry.count, of: entry.numbers.count)
+        let size = PortWords.count(entry.count, of: entry.numbers.count)
         var row: Model = [
             "href": entry.path, "label": entry.isOrder ? "Order for " + size : first,
             "note": entry.isOrder ? entry.reference ?? first + (entry.numbers.count > 1 ? " and others" : "") : "",
@@ -76,7 +76,7 @@ struct PortQueueModel {
         if let name = entry.verdict?.groups.first?.customer?.name { row["customerName"] = name }
         if entry.isReversed { row["stateText"] = "Reversed" }
         if case .reversal = entry.subject {
-            row["label"] = "Reversal of " + (entry.count == 1 ? first : PortOrderModel.count(entry.count))
+            row["label"] = "Reversal of " + (entry.count == 1 ? first : PortWords.count(entry.count))
             row["due"] = ""
         }
         if let deadline = entry.task == .correct ? entry.failure?.until : entry.deadline {
@@ -117,14 +117,14 @@ struct PortQueueModel {
         case nil: return ""
         case .respond: return "Approve or reject"
         case .answerDate: return "Accept or decline an earlier date"
-        case .answerReversal: return "Approve or decline the reversal"
+        case .answerReversal: return "Approve or reject the reversal"
         case .resolveConflict: return entry.cause.map { PortWords.cause($0) } ?? "Resolve the conflict"
         case .followUp: return "Due within a day, with no response yet"
         case .correct:
             guard let failure = entry.failure else { return "" }
             let reason = PortWords.failure(failure.state, entry.cause)
             return entry.isOrder
-                ? "\(PortOrderModel.count(failure.count)) to correct: \(reason.lowercasedFirst)" : reason
+                ? "\(PortWords.count(failure.count)) to correct: \(reason.lowercasedFirst)" : reason
         }
     }
 
@@ -132,7 +132,7 @@ struct PortQueueModel {
     func reason(of entry: PortEntry) -> String {
         guard entry.isOrder else { return entry.cause.map { PortWords.cause($0) } ?? "" }
         return entry.rejections.map { rejection in
-            let count = PortOrderModel.count(rejection.numbers.count, of: entry.numbers.count)
+            let count = PortWords.count(rejection.numbers.count, of: entry.numbers.count)
             return "\(count) rejected" + (rejection.cause.map { ": " + PortWords.cause($0).lowercasedFirst } ?? "")
         }.joined(separator: "; ")
     }
@@ -140,7 +140,7 @@ struct PortQueueModel {
     private func deadlineName(of entry: PortEntry) -> String {
         if entry.task == .correct { return "Resubmit by" }
         if entry.task == .answerDate { return "Response due" }
-        return entry.state == .requested ? "Response due" : entry.state == .conflict ? "Expires on" : "Ports on"
+        return PortWords.deadline(in: entry.state)
     }
 }
 
@@ -148,8 +148,8 @@ extension PortEntry {
     /// The path of the port's or the order's page.
     var path: String {
         switch subject {
-        case .number(let number): "/numbers/\(number)/port"
-        case .order(let id): "/port-orders/" + id.uuid
+        case .number(let number): PortAddress.number(number).path
+        case .order(let id): PortAddress.order(id).path
         case .reversal(let id): "/port-reversals/" + id.uuid
         }
     }

@@ -18,19 +18,11 @@ struct PortRoutingForm {
     // MARK: - Showing
 
     /// The model of the `port-facts` partial. The visitor must be allowed to see all of `routing`.
-    func facts(_ routing: PortRouting) -> Model {
-        let facts = values(routing).map { value -> Model in ["name": "New " + value.words, "value": value.text] }
-        return ["facts": facts, "documents": ""]
-    }
-
-    /// The same for an order with these numbers, and how many of them have values of their own.
-    func facts(ofOrder routing: PortOrderRouting, _ numbers: [TelephoneNumber]) -> Model {
-        var model = facts(routing.common)
+    func facts(_ routing: PortOrderRouting, of numbers: [TelephoneNumber]) -> Model {
+        var facts = values(routing.common).map { value -> Model in ["name": "New " + value.words, "value": value.text] }
         let count = numbers.count { routing.own(of: $0) != PortRouting.none }
-        guard count > 0 else { return model }
-        let own: Model = ["name": "With their own routing", "value": PortOrderModel.count(count)]
-        model["facts"] = (model["facts"] as? [Model] ?? []) + [own]
-        return model
+        if count > 0 { facts.append(["name": "With their own routing", "value": PortWords.count(count)]) }
+        return ["facts": facts, "documents": ""]
     }
 
     /// The values in one line, for a table cell.
@@ -42,17 +34,25 @@ struct PortRoutingForm {
     static func cells(_ routing: PortRouting) -> [String] { fields.map { cell(of: $0.field, in: routing) } }
 
     private func values(_ routing: PortRouting) -> [(words: String, text: String)] {
-        Self.fields.map { (words: request.country.reworded($0.words), text: text(of: $0.field, in: routing)) }.filter {
-            !$0.text.isEmpty
-        }
+        Self.fields.map { field, words in
+            let text: String =
+                switch field {
+                case .reachability: routing.reachability.map(\.uri).joined(separator: ", ")
+                case .customer: customer(in: routing)?.name ?? Self.cell(of: field, in: routing)
+                default: self.text(of: field, in: routing)
+                }
+            return (words: request.country.reworded(words), text: text)
+        }.filter { !$0.text.isEmpty }
     }
 
     private func text(of field: NumberField, in routing: PortRouting) -> String {
         if field == .routingNumber { return request.country.written(lrn: routing.routingNumber) }
-        guard field == .customer, let id = routing.customer, let caller = request.caller,
-            let known = request.site.customers.known(id, caller: caller)
-        else { return Self.cell(of: field, in: routing) }
-        return known.choice
+        return (field == .customer ? customer(in: routing)?.choice : nil) ?? Self.cell(of: field, in: routing)
+    }
+
+    private func customer(in routing: PortRouting) -> CustomerRecord? {
+        guard let id = routing.customer, let caller = request.caller else { return nil }
+        return request.site.customers.known(id, caller: caller)
     }
 
     private static func cell(of field: NumberField, in routing: PortRouting) -> String {
@@ -68,14 +68,12 @@ struct PortRoutingForm {
 
     /// The partial's model, or `nil` if the visitor doesn't decide the routing.
     ///
-    /// `gaining` is `nil` for a new port. The values in `form` take precedence over `routing`, and `isInherited` says
-    /// whether the port keeps `routing` even if the form doesn't send it. `action` is the path of a form that has only
+    /// `gaining` is `nil` for a new port. The values in `form` take precedence over `routing`. `action` is the path of a form that has only
     /// the routing, and is empty for a section of another form.
     func model(
         to gaining: OCN? = nil,
         _ form: FormValues,
         otherwise routing: PortRouting = .none,
-        isInherited: Bool = true,
         action: String = ""
     ) -> Model? {
         guard let caller = request.caller else { return nil }
@@ -89,7 +87,7 @@ struct PortRoutingForm {
         for (field, _) in Self.fields {
             let stored = text(of: field, in: routing)
             let value = form.raw(field.name) ?? stored
-            let original = form.raw("old." + field.name) ?? (isInherited ? stored : "")
+            let original = form.raw("old." + field.name) ?? stored
             model[field.name] = value
             originals.append(["name": field.name, "value": original])
             if value != original { model["isUnfolded"] = true }

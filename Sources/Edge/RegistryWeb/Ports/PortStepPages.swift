@@ -7,7 +7,7 @@ import RegistryHTTP
 /// The forms that take a port's steps, below both of its addresses.
 struct PortStepPages: Sendable {
     let page: PortPage
-    /// A number's page has the main steps too, and a form from there returns there.
+    /// A port can be stopped on its number's page too, and that form returns there.
     let numberPage: NumberPages
 
     /// The maximum form size in bytes, which is enough for 20,000 numbers in a file with additional columns.
@@ -29,7 +29,10 @@ struct PortStepPages: Sendable {
                 { request, _ in .dispute(try request.form.choice("cause", among: PortCause.allCases)) }
             ),
             ("cancel", .cancelPort, { _, _ in .cancel }),
-            ("resubmit", .resubmitPort, { request, _ in .resubmit(try request.portDetails()) }),
+            (
+                "resubmit", .resubmitPort,
+                { .resubmit(try $0.portDetails(), dueAt: $0.form["due"] == nil ? nil : try $0.dueAt(in: $1)) }
+            ),
             ("remark", .listPorts, { request, _ in .remark(request.form["text"] ?? "") }),
             ("correct", .requestPort, { request, _ in .correct(try request.portDetails()) }),
             ("move", .listPorts, { .move(to: try $0.dueAt(in: $1)) }),
@@ -41,8 +44,8 @@ struct PortStepPages: Sendable {
             steps.map { verb, operation, read in
                 PageRoute(.post, root + "/" + verb, .operation(operation), formLimit: Self.formLimit) { request in
                     let address: PortAddress = try addressing(request)
-                    let isMain: Bool = ["approve", "reject", "dispute", "cancel", "resubmit", "routing"].contains(verb)
-                    guard case .number(let number) = address, isMain, request.form["next"] != address.path else {
+                    guard case .number(let number) = address, verb == "cancel", request.form["next"] != address.path
+                    else {
                         return try await request.failing(on: { try await page.show(address, $0, problem: $1) }) {
                             try await take(read, at: address, returningTo: nil, request)
                         }
@@ -67,13 +70,16 @@ struct PortStepPages: Sendable {
             first = order?.allNumbers.first
         }
         request.country.follow(number: first)
-        let zone: CivilZone = order.map(orders.zone) ?? request.site.ports.calendar(of: first).zone
+        let zone: CivilZone = request.site.ports.calendar(of: order?.numbers.first ?? first).zone
         var step: PortStep = try await read(request, zone)
         var (list, numbers): (RoutedNumbers?, [TelephoneNumber]?) = (nil, nil)
         if step.operation == .setRouting || step.operation == .resubmitPort {
             if step.operation == .setRouting { list = try Self.routedRows(request) }
             let plan: NumberingPlan? = await orders.steps.plan(at: address, for: command.caller)
             step.routing = try await PortRoutingForm(request: request).orderChanges(with: list, in: plan)
+            if step.operation == .resubmitPort, order != nil, request.form.flag(Self.pickingField) {
+                numbers = try Self.numbers(request)
+            }
         } else if let order, step.takesNumbers, step.operation != .disputePort {
             numbers = try Self.picked(request, in: order, mayBeAll: step == .approve())
         }
@@ -112,27 +118,23 @@ struct PortStepPages: Sendable {
         _ site: Site
     ) -> String {
         guard let port = shown.port else { return "The number has no port." }
-        let done: String
         switch step {
         case .remark: return "Your remark was added."
         case .correct: return "The details were saved."
         case .route: return "The routing was saved."
         case .dismiss: return "The failed port was dismissed, and no longer needs attention."
-        case .move where port.proposedDueAt != nil: return PortWords.dateProposed(to: port.losing, site)
-        case .move: return "The port is due on \(site.clock(port.shown(port.dueAt, zone), zone))."
-        case .portNow: done = "started. The numbers port in one minute"
-        case .approve: done = "approved"
-        case .reject: done = "rejected"
-        case .dispute: done = "disputed, and is on hold"
-        case .cancel: done = "canceled"
-        case .resubmit: done = "resubmitted"
+        case .move where port.proposedDueAt != nil:
+            return "\(site.company(port.losing)) was asked to accept the earlier date."
+        case .move: return "The port is due on \(site.clock(port.shown(port.dueAt, in: zone), zone))."
+        default: break
         }
-        if let record = shown.number?.record, let own = record.port {
-            return PortWords.result(of: own, record.number, site)
-        }
+        let verbs: [Numbering.Operation: String] = [
+            .approvePort: "approved", .rejectPort: "rejected", .cancelPort: "canceled",
+        ]
+        guard let numbers, let done = verbs[step.operation] else { return PortWords.result(of: port, site) }
         let mismatched: Int = step == .approve() ? port.rejected.count - (former?.rejected.count ?? 0) : 0
-        return "\(numbers.map { "The port of " + PortOrderModel.count($0.count) } ?? "The port") was \(done)."
-            + (mismatched > 0 ? " The port of \(PortOrderModel.count(mismatched)) that didn't match was rejected." : "")
+        return "The port of \(PortWords.count(numbers.count)) was \(done)."
+            + (mismatched > 0 ? " The port of \(PortWords.count(mismatched)) that didn't match was rejected." : "")
     }
 
     // MARK: - Reading forms

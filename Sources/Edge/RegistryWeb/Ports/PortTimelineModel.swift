@@ -49,7 +49,7 @@ struct PortTimelineModel {
             case .dismissed: "dismissed"
             case .leftOut: "left out as not portable"
             }
-        return event.count.map { PortOrderModel.count($0) + " " + text } ?? text.capitalizedFirst
+        return event.count.map { PortWords.count($0) + " " + text } ?? text.capitalizedFirst
     }
 
     private func why(_ event: PortEvent) -> String {

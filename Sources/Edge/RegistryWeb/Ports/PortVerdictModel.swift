@@ -33,11 +33,11 @@ enum PortVerdictModel {
         let rejects = !wrong.isEmpty && (matching.isEmpty || order.agreed.isEmpty)
         let label =
             if matching.isEmpty {
-                "Reject " + PortOrderModel.count(wrong.count)
+                "Reject " + PortWords.count(wrong.count)
             } else if rejects {
                 "Approve \(ProgressText.grouped(matching.count)), reject \(ProgressText.grouped(wrong.count))"
             } else {
-                "Approve " + PortOrderModel.count(matching.count)
+                "Approve " + PortWords.count(matching.count)
             }
         let sentences = [
             matching.isEmpty ? nil : "The matching numbers port out on \(due).",

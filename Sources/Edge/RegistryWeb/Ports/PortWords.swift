@@ -1,10 +1,26 @@
+import Formats
 import Numbering
 import Registry
 import RegistryContract
 import RegistryHTTP
 
 /// Display text for ports.
-package enum PortWords {
+enum PortWords {
+    /// Formats a count of phone numbers, such as `300 numbers`.
+    static func count(_ count: Int) -> String { ProgressText.grouped(count) + (count == 1 ? " number" : " numbers") }
+
+    /// Formats a port's size, such as `6 of 9 numbers` if some numbers have left it and others remain.
+    static func count(_ remaining: Int, of requested: Int) -> String {
+        (remaining > 0 && remaining < requested ? ProgressText.grouped(remaining) + " of " : "") + count(requested)
+    }
+
+    static func size(of port: PortRecord) -> String { count(port.count, of: port.allNumbers.count) }
+
+    /// What happens at an open port's next deadline.
+    static func deadline(in state: PortState) -> String {
+        state == .requested ? "Response due" : state == .conflict ? "Expires on" : "Ports on"
+    }
+
     /// A port's state, as a heading.
     static func state(_ state: PortState) -> String {
         switch state {
@@ -59,22 +75,8 @@ package enum PortWords {
 
     /// Why a port was rejected or is in conflict.
     static func cause(_ cause: PortCause) -> String {
-        causes[cause.rawValue].map(PageCountry.current.reworded) ?? cause.rawValue
+        String(cause.sentence.dropLast()).replacing("ZIP or postal code", with: PageCountry.current.plan.postalCodeWord)
     }
-
-    /// The display text for each cause, keyed by the cause's name in the API. A test checks that every cause has text.
-    package static let causes: [String: String] = [
-        "number-not-served": "The losing carrier does not serve the number",
-        "account-number-mismatch": "The account number does not match",
-        "postal-code-mismatch": "The ZIP code does not match",
-        "passcode-mismatch": "The account passcode does not match",
-        "not-authorised": "The subscriber did not authorize the port",
-        "request-not-received": "The losing carrier did not receive the port request",
-        "not-confirmed": "The losing carrier has not confirmed the port yet",
-        "due-date-mismatch": "The due date is not the agreed date",
-        "general": "The losing carrier disputes the port",
-        "gaining-carrier-inactive": "The gaining carrier is no longer active",
-    ]
 
     /// Why a port failed. `state` is `.rejected`, `.expired`, or `.cancelled` if the subscriber stopped the port.
     static func failure(_ state: PortState, _ cause: PortCause?) -> String {
@@ -89,52 +91,28 @@ package enum PortWords {
         return removal.cause.map { cause($0) } ?? removal.obstacle.flatMap { obstacle($0) } ?? ""
     }
 
-    /// The time to show for a port's deadline or due date. A port order's due date is shown exactly as it was chosen.
-    static func shown(_ time: Timestamp, orderDueAt: Timestamp?, _ zone: CivilZone) -> Timestamp {
-        time == orderDueAt ? time : zone.lastMinute(before: time)
-    }
-
-    /// What has become of a number's port, as a sentence for the user who just acted on it.
-    static func result(of port: NumberPort, _ number: TelephoneNumber, _ site: Site) -> String {
-        let (name, gaining) = (site.configuration.national(number), site.company(port.gaining))
-        let losing = port.losing.map(site.company) ?? "The current carrier"
-        let zone = site.ports.calendar(of: number).zone
-        let due = site.clock(shown(port.dueAt, orderDueAt: port.order == nil ? nil : port.dueAt, zone), zone)
+    /// What has become of a port, as a sentence for the user who just acted on it.
+    static func result(of port: PortRecord, _ site: Site) -> String {
+        let numbers: [TelephoneNumber] = port.count > 0 ? port.numbers : port.allNumbers
+        let name: String = numbers.count == 1 ? site.configuration.national(numbers[0]) : count(numbers.count)
+        let (gaining, zone) = (site.company(port.gaining), site.ports.calendar(of: port).zone)
+        let due: String =
+            "\(name) will be ported to \(gaining) on \(site.clock(port.shown(port.dueAt, in: zone), zone))"
         let text =
             switch port.state {
-            case .completed: "\(name) is now with \(gaining)"
-            case .cooling: "\(name) ports to \(gaining) on \(due), unless the port is stopped before then"
-            case .requested:
-                "The port of \(name) is awaiting a response. \(losing) has until "
-                    + "\(site.deadline(port.responseDeadline ?? port.dueAt, zone)); \(silence(port.silence))"
-            case .approved: "The port is approved. \(name) ports to \(gaining) on \(due)"
+            case .completed: "\(name) \(numbers.count == 1 ? "is" : "are") now with \(gaining)"
+            case .placing, .requested:
+                "The port of \(name) is awaiting a response. \(site.company(port.losing)) has until "
+                    + "\(site.deadline(port.answerDeadline, zone)); \(silence(port.silence))"
+            case .approved where port.pin != nil: due + ", unless the port is stopped before then"
+            case .approved: "The port is approved. " + due
+            case .moving: "The port was started. The numbers port in one minute"
             case .conflict: "The port of \(name) is on hold until the dispute is resolved"
             case .rejected: "The port of \(name) was rejected"
             case .cancelled: "The port of \(name) was canceled"
             case .expired: "The port of \(name) has expired"
-            case .idle: "\(name) has no port"
             }
         return text.asSentence
-    }
-
-    static func dateProposed(to losing: OCN, _ site: Site) -> String {
-        "\(site.company(losing)) was asked to accept the earlier date."
-    }
-
-    /// Says from when the gaining carrier can choose *Port now*. The text is empty if it can't.
-    static func earlyStart(
-        _ time: Timestamp?,
-        _ state: PortState,
-        by gaining: OCN,
-        _ zone: CivilZone,
-        _ request: PageRequest
-    ) -> String {
-        guard let time else { return "" }
-        let opening = state == .requested ? "After the approval, " : ""
-        let you = opening.isEmpty ? "You" : "you"
-        let who = request.caller?.isCarrier(gaining) == true ? you : request.site.company(gaining)
-        let when = time > request.now ? "from " + request.site.clock(time, zone) : "at any moment"
-        return "\(opening)\(who) can choose Port now \(when), instead of waiting until the port is due."
     }
 
     /// A warning if this carrier has entered wrong PINs or is temporarily blocked, and otherwise an empty text.
@@ -151,26 +129,11 @@ package enum PortWords {
         return "Your company entered \(pins) within the hour (limit: \(PortAttempts.limit))."
     }
 
-    /// What happens to a port order's numbers if the losing carrier does not respond.
-    static func silence(ofOrder silence: PortSilence) -> String {
-        switch silence {
-        case .approves: "otherwise they are auto-approved, unless the order lacks their account number"
-        case .refuses: "otherwise they are not ported"
-        }
-    }
-
     /// What happens if the losing carrier does not respond.
     static func silence(_ silence: PortSilence) -> String {
         switch silence {
         case .approves: "otherwise the port is auto-approved, unless it lacks the account number"
         case .refuses: "otherwise the request expires"
         }
-    }
-}
-
-extension NumberPort {
-    /// The time by which the losing carrier must respond. An order that is due soon closes before the usual deadline.
-    var responseDeadline: Timestamp? {
-        respondBy.map { order == nil ? $0 : min($0, dueAt.adding(milliseconds: -PortRecord.cutoff)) }
     }
 }

@@ -22,10 +22,10 @@ struct PortingModel {
             "base": path, "version": "\(entry.version)", "token": request.formToken,
             "request": request.records.identifiers.requestID().text,
         ]
-        if let port = PortModel(request, entry),
-            port.port.isOpen || port.port.changedAt.adding(days: Self.shownDays) > request.now
+        if let view = PortModel(request, ShownPort(entry, for: caller, at: request.now), entry),
+            view.port.state.isOpen || view.port.changedAt.adding(days: Self.shownDays) > request.now
         {
-            model["port"] = port.model
+            model["port"] = view.card(of: record)
         }
         if let pin = pin(caller) { model["pin"] = pin }
         if let lock = lock(caller) { model["lock"] = lock }
