@@ -89,7 +89,7 @@ extension PortIns {
         for first in listed {
             guard let key = keys[first], let numbers = members.removeValue(forKey: key)?.sorted() else { continue }
             var group = PortInPlan.Group(losing: held[first]?.ocn, numbers: numbers, draft: portIn.draft(for: numbers))
-            group.draft.list = list
+            group.draft.list = list ?? portIn.draft.list
             let zone = ports.calendar(ofOrder: numbers).zone
             let common = portIn.localDue.flatMap { Timestamp(typed: $0, in: zone) } ?? group.draft.dueAt
             group.draft.dueAt = portIn.rows[first]?.dueAt(in: zone, otherwise: common) ?? common

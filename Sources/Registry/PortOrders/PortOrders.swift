@@ -142,7 +142,12 @@ public final class PortOrders: Sendable {
         var (report, place) = try await plan(outline(draft, to: gaining, request), for: wanted, routes)
         guard report.losing != nil, report.obstacles.count < report.numbers.count,
             draft.leavesOut || report.obstacles.isEmpty
-        else { return report }
+        else {
+            // Another attempt of this request may have bound the numbers meanwhile.
+            let placed = try await records.read(RegisterKeys.key(portOrder: place.id), as: PortRecord.self)
+            guard let placed else { return report }
+            return try await replay(draft, to: gaining, from: placed.losing, request)
+        }
         place.pin = report.pin
         for (number, obstacles) in report.obstacles {
             place.unportable[obstacles[0].code, default: []].append(number)

@@ -39,7 +39,8 @@ struct OutgoingRequestTests {
 
     @Test("Requests to one checked address share a connection, and another address gets its own")
     func keptConnection() async throws {
-        let (connections, ip) = (Mutex(0), Mutex("127.0.0.1"))
+        let connections = Mutex(0)
+        let ip = Mutex("127.0.0.1")
         let responder = Proxy()
         let server = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .childChannelInitializer { channel in

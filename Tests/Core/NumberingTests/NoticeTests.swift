@@ -110,6 +110,15 @@ struct NoticeTests {
         #expect(!Self.record(.allocateNumber).causesNotices)
     }
 
+    @Test("A correction that delays a port gives the losing carrier one notice, and the gaining carrier none")
+    func delayingCorrection() {
+        var corrected = Self.record(.requestPort, .requested)
+        corrected.port?.dueAt = Self.noon.adding(days: 3)
+        corrected.port?.details.corrections = 1
+        let notices = Self.portNotices(corrected, after: Self.record(.requestPort, .requested))
+        #expect(notices.map(\.kind) == [.moved, .corrected] && notices.map(\.carriers) == [[], [Self.verizon]])
+    }
+
     @Test("A port completed along with another change is reported once, even if several versions show it")
     func folded() {
         var later = Self.record(.suspendNumber, .completed)

@@ -186,6 +186,57 @@ struct PortDeskTests {
         #expect(try await resubmit(path, ["csv": ""]).status == 422)
     }
 
+    @Test("Rejected numbers can be resubmitted after another step, and the disputed rest can be resumed")
+    func disputedRest() async throws {
+        let numbers = try await telnyxNumbers(3).numbers
+        let path = try #require(try await web.portIn(as: .carrier, ["csv": "212-736-0000 to 212-736-0002"]).location)
+        let id = try await order(at: path).id
+        _ = try await registry.ports.take(
+            .reject(.notAuthorised),
+            onOrder: id,
+            numbers: [numbers[0]],
+            world.request(telnyx)
+        )
+        let form = try #require(
+            PageForm.all(in: try await page(path), at: path).first { $0.action == path + "/resubmit" }
+        )
+        _ = try await registry.ports.take(.dispute(.general), onOrder: id, world.request(telnyx))
+        web.core.clock.advance(seconds: 6 * 3_600)
+        #expect(try await page(path).contains("Resume port"))
+        let again = try await web.post(
+            path + "/resubmit",
+            as: .carrier,
+            form.values.merging(["csv": "\(numbers[0])"]) { $1 }
+        )
+        #expect(try await order(at: again.location).numbers == [numbers[0]])
+        #expect(try await web.post(path + "/resubmit", as: .carrier).location == path)
+        #expect(try await order(at: path).state == .requested)
+    }
+
+    @Test("A resubmitted order stays in its list, where a closed port shows no deadline")
+    func listOfResubmission() async throws {
+        let numbers = try await telnyxNumbers(4).numbers
+        let table =
+            "Number,Account Number\n" + numbers.indices.map { "\(numbers[$0]),\($0 / 2)1" }.joined(separator: "\n")
+        _ = try await web.portIn(as: .carrier, ["csv": table])
+        let path = try #require(try await web.ask(.get, "/numbers/\(numbers[0])/port", as: .carrier).location)
+        let first = try await order(at: path)
+        _ = try await registry.ports.take(.reject(.notAuthorised), onOrder: first.id, world.request(telnyx))
+        let new = try #require(try await resubmit(path).location)
+        let list = try await order(at: new).list
+        #expect(list != nil && list == first.list)
+        let siblings = try #require(try await page(new).split(separator: #"id="siblings""#).last)
+        #expect(siblings.ranges(of: "Response due").count == 1)
+    }
+
+    @Test("A refused dispute leaves the form that removes numbers closed and empty")
+    func refusedDispute() async throws {
+        let numbers = [WebFixture.number] + (try await world.allocate(1, to: world.acme))
+        let path = "/port-orders/" + (try await world.order(numbers)).uuid
+        let refused = try await web.post(path + "/dispute", as: .carrier, ["all": "1", "cause": "passcode-mismatch"])
+        #expect(refused.status == 422 && refused.text.contains(#"name="all" value="1"> All in this port"#))
+    }
+
     @Test("The losing carrier of a single port is told how far it can postpone it")
     func latestDate() async throws {
         let request = RegistryFixture.request("ask", web.core.telnyxCaller)

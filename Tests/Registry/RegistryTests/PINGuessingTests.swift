@@ -223,6 +223,16 @@ struct PINGuessingTests {
         #expect(groups.map { code($0.outcome) } == ["done", "wrong-pin"] && fixture.hasher.computationCount == before)
     }
 
+    @Test("An attempt that another one overtakes after its check gets that one's order")
+    func overtaken() async throws {
+        let numbers = try await allocate(1)
+        let plan = try await checkOrders(numbers, [pin(of: numbers[0])])
+        for isReplay in [false, true] {
+            let placed = try await fixture.registry.portOrders.portIns.place(plan, gaining("list"))
+            #expect(placed.groups.map(\.isPlaced) == [true] && placed.isReplay == isReplay)
+        }
+    }
+
     @Test("No PIN is compared for a forked number", arguments: [false, true])
     func forked(asOrder: Bool) async throws {
         let (number, other) = (try await allocate(1)[0], try await Self())

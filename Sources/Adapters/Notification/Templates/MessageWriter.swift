@@ -4,7 +4,7 @@ import Numbering
 public struct MessageWriter: Sendable {
     /// The registry's name in messages.
     public let service: String
-    /// Returns a number's time zone, in which the console shows its port's deadlines too.
+    /// Returns a number's time zone.
     private let zone: @Sendable (TelephoneNumber) -> CivilZone
     /// Returns what a number's country calls a porting PIN. Without a number, that is the home country.
     private let pinWord: @Sendable (TelephoneNumber?) -> String?

@@ -23,7 +23,7 @@ package struct PortNotice: Hashable, Sendable {
     /// The numbers that it is about, in ascending order.
     package let numbers: [TelephoneNumber]
     /// The carriers to notify. The one that took the step is not among them, unless it completed the port.
-    package let carriers: [OCN]
+    package fileprivate(set) var carriers: [OCN]
     /// Identifies the underlying event. Changes that should be reported in a single message have the same value.
     package let cause: String
     /// Whether it is worth a text or a call to an owner who has no other address than a number in the port.
@@ -69,8 +69,9 @@ extension PortRecord {
                 schedule + " partly \(updatedAt.hour)",
                 isForLines: false
             )
-            // The losing carrier hears of a correction, which says the new deadline.
-            if isMoved { add(.moved, except: amendment == .corrected ? .losing : changedBy) }
+            if isMoved { add(.moved, except: changedBy) }
+            // The notice of a correction has the new deadline.
+            if isMoved, amendment == .corrected { notices[notices.count - 1].carriers = [] }
         default: break
         }
         guard let former else { return notices }

@@ -1,6 +1,6 @@
 /// Approves, declines or withdraws a request to reverse a port.
 package struct AnswerReversal: Sendable {
-    package enum Step: String, CaseIterable, Sendable {
+    package enum Step: String, Sendable {
         case approve
         case decline
         /// The carrier that asked takes its request back.

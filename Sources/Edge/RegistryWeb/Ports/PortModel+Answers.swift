@@ -18,14 +18,20 @@ extension PortModel {
                 : doubt.isEmpty ? "" : doubt + "The number ports out anyway.",
             fields: port.isInNumber ? ["version": "\(version)"] : ["reschedulings": "\(port.reschedulings)"]
         )
-        let actions: [PortAction?] = [portNow, canApprove ? suggested ?? approval : nil, cancellation]
+        // The form for resubmitting is then about the numbers that have left the port.
+        let canResume: Bool = port.state == .conflict && !port.removals.isEmpty && allows(.resubmit())
+        let resumption =
+            canResume ? PortAction(label: "Resume port", path: address.path + "/resubmit", style: .main) : nil
+        let actions: [PortAction?] = [portNow, canApprove ? suggested ?? approval : resumption, cancellation]
         // The rules treat waiting and approved numbers differently, so ask about one of each.
         let samples: [TelephoneNumber] = [port.asked.first, port.agreed.first].compactMap(\.self)
         let causes = PortCause.allCases.filter { cause in samples.contains { refusal(.reject(cause), [$0]) == nil } }
+        let isPicking: Bool = request.form.flag(PortStepPages.pickingField)
         var model: Model = [
             "actions": actions.compactMap { $0?.model }, "doubt": doubt, "suggested": suggested != nil,
             "approvalDue": approvalDue, "canApprove": canApprove, "canReject": !causes.isEmpty,
-            "canCancel": cancellation != nil, "causes": choices(causes), "isAll": request.form.flag("all"),
+            "canCancel": cancellation != nil, "causes": choices(causes), "isPicking": isPicking,
+            "isAll": isPicking && request.form.flag("all"),
             "canPick": port.count > 1 && (canApprove || cancellation != nil || !causes.isEmpty),
             "pickText": canApprove ? "Other answer" : causes.isEmpty ? "Remove numbers" : "Reject numbers",
             "typedRemarks": request.form["remarks"] ?? "",

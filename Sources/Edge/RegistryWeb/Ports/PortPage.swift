@@ -116,7 +116,6 @@ struct PortPage: Sendable {
         }
         var model: Model = try await PortOrderNumbersModel(request: request, order: order).page(from: first ?? 0)
         (model["heading"], model["isOrder"]) = ("Port of " + PortWords.size(of: order), true)
-        model["isPicking"] = problem != nil && request.form.flag(PortStepPages.pickingField)
         let corrections = await portOrders.corrections(of: order, caller: caller)
         model["correction"] = view.resubmission(of: corrections.uncorrected, problem: problem)
         model["original"] = order.corrects.map { PortAddress.order($0).path }

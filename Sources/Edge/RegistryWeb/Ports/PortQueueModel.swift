@@ -65,7 +65,7 @@ struct PortQueueModel {
             "stateText": PortWords.state(entry.state), "tag": PortWords.tag(entry.state), "task": task(of: entry),
             "needsAnswer": entry.task == .respond,
             "due": entry.state.isOpen || entry.state == .completed ? clock(shown(entry.dueAt), zone) : "",
-            "updated": site.timeModel(entry.changedAt),
+            "updated": site.timeModel(entry.changedAt), "deadline": "",
         ]
         row["canPortNow"] = ocn == entry.gaining && entry.portNowFrom ?? .latest <= request.now
         row["hasRemark"] =

@@ -77,7 +77,7 @@ struct PortStepPages: Sendable {
             if step.operation == .setRouting { list = try Self.routedRows(request) }
             let plan: NumberingPlan? = await orders.steps.plan(at: address, for: command.caller)
             step.routing = try await PortRoutingForm(request: request).orderChanges(with: list, in: plan)
-            if step.operation == .resubmitPort, order != nil, request.form.flag(Self.pickingField) {
+            if step.operation == .resubmitPort, order != nil, request.form.raw("csv") != nil {
                 numbers = try Self.numbers(request)
             }
         } else if let order, step.takesNumbers, step.operation != .disputePort {
