@@ -22,6 +22,12 @@ struct PortDeskTests {
         try await web.ask(.get, path, as: visitor).text
     }
 
+    private mutating func logInAgain() async throws {
+        let name = LogInName.account(try #require(MailAddress("carrier@test.example")))
+        let login = try await registry.sessions.logIn(name, password: WebFixture.password, from: RequestOrigin())
+        web.sessions[.carrier] = login.token.text
+    }
+
     private func form(_ action: String, in page: String) throws -> [String: String] {
         try #require(PageForm.all(in: page, at: "").first { $0.action == action }).values
     }
@@ -108,9 +114,7 @@ struct PortDeskTests {
         #expect(try await submit("move", ["due": "2026-02-13T22:00"]).contains("Rescheduled to Fri"))
         // Silence approves the port, and its day begins.
         web.core.clock.advance(days: 13)
-        let name = LogInName.account(try #require(MailAddress("carrier@test.example")))
-        let login = try await registry.sessions.logIn(name, password: WebFixture.password, from: RequestOrigin())
-        web.sessions[.carrier] = login.token.text
+        try await logInAgain()
         #expect(try await web.ask(.get, "/ports?view=scheduled", as: .carrier).text.contains("You can port now"))
         #expect(try await submit("now").contains("Started early"))
     }
@@ -187,7 +191,7 @@ struct PortDeskTests {
     }
 
     @Test("Rejected numbers can be resubmitted after another step, and the disputed rest can be resumed")
-    func disputedRest() async throws {
+    mutating func disputedRest() async throws {
         let numbers = try await telnyxNumbers(3).numbers
         let path = try #require(try await web.portIn(as: .carrier, ["csv": "212-736-0000 to 212-736-0002"]).location)
         let id = try await order(at: path).id
@@ -202,6 +206,7 @@ struct PortDeskTests {
         )
         _ = try await registry.ports.take(.dispute(.general), onOrder: id, world.request(telnyx))
         web.core.clock.advance(seconds: 6 * 3_600)
+        try await logInAgain()
         #expect(try await page(path).contains("Resume port"))
         let again = try await web.post(
             path + "/resubmit",
@@ -226,7 +231,7 @@ struct PortDeskTests {
         let list = try await order(at: new).list
         #expect(list != nil && list == first.list)
         let siblings = try #require(try await page(new).split(separator: #"id="siblings""#).last)
-        #expect(siblings.ranges(of: "Response due").count == 1)
+        #expect(siblings.ranges(of: "Response due</span>").count == 1 && siblings.contains("Closed "))
     }
 
     @Test("A refused dispute leaves the form that removes numbers closed and empty")
