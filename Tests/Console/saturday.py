@@ -86,7 +86,7 @@ def answer(losing, gaining, firm, path, look):
     gaining.press("Resubmit port").shows("is awaiting a response").shows("corrects an earlier one")
     for address in [link.get_attribute("href") for link in losing.open("/ports").all(".port-table tbody a")]:
         losing.driver.get(address)
-        losing.approve_anyway().shows("The port is approved")
+        (losing.approve_anyway() if losing.all("#pick-numbers") else losing.press("Approve port")).shows("The port is approved")
     look(losing, "agreed")
     gaining.open("/ports").shows("Order for 299 of 300 numbers")
     look(gaining, "gaining-desk")

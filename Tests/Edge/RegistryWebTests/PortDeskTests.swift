@@ -7,7 +7,7 @@ import Testing
 /// Verizon's staff are the losing desk for Telnyx's ports, and the gaining desk for the numbers that Telnyx holds.
 @Suite("The porting desk", .inEachCountry)
 struct PortDeskTests {
-    private let web: WebFixture
+    private var web: WebFixture
     private let world: CustomerWorld
 
     private var registry: Registry { web.core.registry }
@@ -22,10 +22,9 @@ struct PortDeskTests {
         try await web.ask(.get, path, as: visitor).text
     }
 
-    private mutating func logInAgain() async throws {
+    private func newSession() async throws -> String {
         let name = LogInName.account(try #require(MailAddress("carrier@test.example")))
-        let login = try await registry.sessions.logIn(name, password: WebFixture.password, from: RequestOrigin())
-        web.sessions[.carrier] = login.token.text
+        return try await registry.sessions.logIn(name, password: WebFixture.password, from: RequestOrigin()).token.text
     }
 
     private func form(_ action: String, in page: String) throws -> [String: String] {
@@ -114,7 +113,7 @@ struct PortDeskTests {
         #expect(try await submit("move", ["due": "2026-02-13T22:00"]).contains("Rescheduled to Fri"))
         // Silence approves the port, and its day begins.
         web.core.clock.advance(days: 13)
-        try await logInAgain()
+        web.sessions[.carrier] = try await newSession()
         #expect(try await web.ask(.get, "/ports?view=scheduled", as: .carrier).text.contains("You can port now"))
         #expect(try await submit("now").contains("Started early"))
     }
@@ -206,7 +205,7 @@ struct PortDeskTests {
         )
         _ = try await registry.ports.take(.dispute(.general), onOrder: id, world.request(telnyx))
         web.core.clock.advance(seconds: 6 * 3_600)
-        try await logInAgain()
+        web.sessions[.carrier] = try await newSession()
         #expect(try await page(path).contains("Resume port"))
         let again = try await web.post(
             path + "/resubmit",

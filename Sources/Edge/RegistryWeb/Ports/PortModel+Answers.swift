@@ -6,7 +6,7 @@ extension PortModel {
     func answers(to verdict: PortVerdict?, at version: UInt64) -> Model {
         let canApprove: Bool = (!port.asked.isEmpty || port.state == .conflict) && allows(.approve())
         let suggested =
-            port.isInNumber ? nil : verdict.flatMap { PortVerdictModel.answer($0, port, due: clock(port.dueAt)) }
+            port.count == 1 ? nil : verdict.flatMap { PortVerdictModel.answer($0, port, due: clock(port.dueAt)) }
         let doubt = verdict.flatMap { $0.result.isMismatch || $0.groups.count > 1 ? $0.summary + " " : nil } ?? ""
         let approvalDue: String = clock(port.proposedDueAt ?? port.dueAt)
         let approval = PortAction(

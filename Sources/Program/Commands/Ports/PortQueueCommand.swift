@@ -53,7 +53,7 @@ struct PortQueueCommand: AsyncParsableCommand {
             )
             guard !isComplete else { return }
             throw ExitStatus.refused.error(
-                "The queue changed too much while it was being listed. Run the command again."
+                "This is only a part of the queue, which changed too much meanwhile. Run the command again."
             )
         }
     }
