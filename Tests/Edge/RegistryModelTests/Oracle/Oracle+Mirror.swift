@@ -15,7 +15,15 @@ extension Oracle {
         // `GET` has a short form for an available number.
         let names = read["state"] == .string("available") ? Set(truth.keys) : Set(truth.keys).union(copy.keys)
         for name in names.subtracting(Self.unversioned).sorted() where copy[name] != truth[name] {
-            if name == "port.orderReference", let text = copy[name]?.string, marks[text]?.isErased == true { continue }
+            // The other orders of a list keep the reference when one of them is erased.
+            if name == "port.orderReference", truth[name] ?? .null == .null, let text = copy[name]?.string,
+                let places = marks[text]?.places,
+                !places.contains(where: {
+                    if case .port(_, _, _, let order) = $0 { order == truth["port.order"]?.string } else { false }
+                })
+            {
+                continue
+            }
             if name == "port.proposedDueAt", truth[name] == nil,
                 let time = copy[name]?.string.flatMap({ Timestamp($0) }),
                 time <= now.adding(milliseconds: 60_000)

@@ -30,7 +30,11 @@ struct NumberModel {
     var present: Period
     /// The one PIN that may move the number.
     var pin: PIN?
-    var port: PortModel?
+    var port: PortModel? {
+        didSet { if let oldValue, let id = oldValue.order, port?.order != id { routings[id] = oldValue.routing } }
+    }
+    /// What the number was to get in its earlier orders, which a resubmission asks for again.
+    var routings: [String: RoutingModel] = [:]
     /// When the number was last ported, and its version before that.
     var portedAt: Timestamp?
     var beforePort: (facts: NumberFacts, holder: Int)?

@@ -157,9 +157,8 @@ extension Oracle {
         let ordered = listed(in: reply, as: ["requested", "approved"])
         portOrders[id] = PortOrderModel(gaining: gaining, losing: losing, numbers: ordered)
         for number in ordered {
-            let former = numbers[number]?.port
             requestPort(of: number, to: gaining, pin: nil, order: id)
-            if let former, former.order == exchange.subject { numbers[number]?.port?.routing = former.routing }
+            if let former = numbers[number]?.routings[exchange.subject] { numbers[number]?.port?.routing = former }
             numbers[number]?.port?.routing.wasInterrupted = true
         }
     }
