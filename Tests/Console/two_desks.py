@@ -98,19 +98,19 @@ class Desks:
         assert verdicts(self.losing)[0] == "Matches", verdicts(self.losing)
         self.look(self.losing, kind + "-corrected-losing")
 
-    def reschedule(self, kind, due):
+    def reschedule(self, due):
         page = self.gaining
         page.find("#reschedule summary").send_keys(" ")
         # The form that resubmits rejected numbers has a field of the same name.
         page.driver.execute_script("arguments[0].value = arguments[1]", page.find("#new-due"), f"{due:%Y-%m-%dT%H:%M}")
-        return page.press("Reschedule " + kind)
+        return page.press("Reschedule port")
 
     def agree_on_earlier_date(self, path, kind):
         agreed = self.due(path)
         self.look(self.losing, kind + "-approved-losing")
         self.look(self.gaining.open(path), kind + "-approved-gaining")
         assert not self.gaining.all("#correct-details")
-        self.reschedule(kind, self.earlier).shows("was asked to accept the earlier date").shows("Withdraw request")
+        self.reschedule(self.earlier).shows("was asked to accept the earlier date").shows("Withdraw request")
         assert self.due(path) == agreed > self.earlier
         self.look(self.gaining, kind + "-proposal-gaining")
         self.look(self.losing.open(path).shows("asks to port earlier"), kind + "-proposal-losing")
@@ -175,7 +175,7 @@ def work(desks):
     assert not losing.all("#port-actions .btn-accent"), "the page recommends approving a wrong account number"
     desks.correct(single, "port", "7301")
     # A single port is due so soon that an earlier date would leave no time for Port now.
-    desks.reschedule("port", desks.later).shows("The port is due on")
+    desks.reschedule(desks.later).shows("The port is due on")
     assert desks.due(single) == desks.later
     look(gaining, "port-postponed-gaining")
     check_page(losing, single, in_dark=False)

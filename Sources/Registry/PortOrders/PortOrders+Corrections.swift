@@ -33,7 +33,7 @@ extension PortOrders {
     /// Returns the corrections of an order from the local replica. The caller must have read the order with `show`.
     package func corrections(of order: PortRecord, caller: Caller) async -> PortOrderCorrections {
         var corrections = await records.registers.reading { PortOrderCorrections(of: order, in: $0) }
-        // A correction can have another losing carrier, which the first one must not learn about.
+        // A correction of 0.6.0 can have another losing carrier, which the first one must not learn about.
         corrections.orders = corrections.orders.filter { mayRead($0, caller) }.map { $0.visible(to: caller) }
         return corrections
     }

@@ -10,17 +10,10 @@ extension PortOrders {
             takesIdle && record?.state != .assigned ? records.unregistered(number, wantedBy: gaining) : nil
         }
         let starts = zip(wanted.records, unregistered).map(place.context.record)
-        func mainCarrier(of records: [NumberRecord?]) -> OCN? {
-            var counts: [OCN: Int] = [:]
-            for case let record? in records where !record.isAvailable(at: now) {
-                if let ocn = record.ocn, ocn != gaining { counts[ocn, default: 0] += 1 }
-            }
-            return counts.min { ($1.value, $0.key.description) < ($0.value, $1.key.description) }?.key
-        }
-        // The gaps in a range must not outvote the customer's numbers.
-        let losing =
-            mainCarrier(of: zip(starts, unregistered).map { $0?.isIdle == true && $1 != nil ? nil : $0 })
-            ?? mainCarrier(of: starts)
+        // A port-in has divided a list by carrier, but a PIN's numbers can have several after a merger.
+        let carriers: [OCN] = starts.compactMap { $0?.isAvailable(at: now) == false ? $0?.ocn : nil }
+        let losing: OCN? = Dictionary(grouping: carriers.filter { $0 != gaining }) { $0 }
+            .min { ($1.value.count, $0.key.description) < ($0.value.count, $1.key.description) }?.key
         var report = PortOrderReport(numbers: wanted.numbers, losing: losing)
         if let hash = wanted.pinHash { report.pin = VerifiedPIN(hash: hash, coolsUntil: now) }
         for (number, record) in zip(wanted.numbers, starts) {

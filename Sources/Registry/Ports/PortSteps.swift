@@ -145,8 +145,9 @@ package struct PortSteps: Sendable {
                 rule: "must all be portable (\(obstacles[0].code)); name only those that are"
             )
         }
-        guard plan.groups.count == 1 else {
-            throw .invalid("numbers", rule: "now have several carriers; name those of one at a time")
+        // The account number is for one carrier.
+        if let moved = plan.groups.first(where: { $0.losing != order.losing })?.numbers.first {
+            throw .invalid("numbers", value: "\(moved)", rule: "must still be with \(order.losing); start a new port")
         }
         let group: PortInPlan.Group = try await orders.portIns.place(plan, request).groups[0]
         guard case .placed(let placed) = try group.outcome.get() else { throw .unknown }

@@ -200,7 +200,7 @@ struct PortQueueTests {
         }
     }
 
-    @Test("A losing carrier does not see a correction that asks another carrier")
+    @Test("A resubmission doesn't take the account number to another carrier")
     func correctionElsewhere() async throws {
         let numbers = try await world.allocate(2, to: world.acme)
         let id = try await world.order(numbers)
@@ -211,10 +211,16 @@ struct PortQueueTests {
         carrier.routingNumber = RegistryFixture.number("\(home)4159990000")
         _ = try await registry.ocns.put(third, carrier, world.request(world.fixture.administrator))
         _ = try await registry.ports.handOver(numbers[0], to: third, world.request(losing))
-        _ = try await resubmit(id, [numbers[0]], world.request(gaining))
-        let original = try await world.portOrder(id)
-        #expect(await registry.portOrders.corrections(of: original, caller: gaining).orders.map(\.losing) == [third])
-        #expect(await registry.portOrders.corrections(of: original, caller: losing).orders.isEmpty)
+        let refusal = RequestFailure.rejected(
+            .field(
+                FieldError(
+                    field: "numbers",
+                    value: "\(numbers[0])",
+                    rule: "must still be with 9104; start a new port"
+                )
+            )
+        )
+        await #expect(throws: refusal) { try await resubmit(id, [numbers[0]], world.request(gaining)) }
     }
 
     @Test("An order's timeline names a step's author only to the author's own carrier")

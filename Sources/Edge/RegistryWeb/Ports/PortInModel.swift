@@ -80,7 +80,9 @@ struct PortInModel {
             "csr": PortDetailsModel.facts(form.portIn.rows.isEmpty ? .none : group.draft.details),
             "calls": group.numbers.isEmpty
                 ? "" : "Calls then go to \(site.company(plan.gaining))\(first)\(through)".asSentence,
-            "warnings": (warnings(about: group) + anonymity(of: group)).map { ["text": $0] as Model },
+            "warnings": (PortWarning.all(of: group).map { site.readable($0.detail) } + anonymity(of: group)).map {
+                ["text": $0] as Model
+            },
             "routingFacts": PortRoutingForm(request: request).facts(group.routing, of: group.numbers),
         ]
     }
@@ -97,10 +99,6 @@ struct PortInModel {
             + (silence == .approves
                 ? " The losing carrier reviews it, and without an answer it is auto-approved if it has the customer's account number."
                 : " It needs the losing carrier's approval.")
-    }
-
-    func warnings(about group: PortInPlan.Group) -> [String] {
-        PortWarning.all(of: group).map { site.readable($0.detail) }
     }
 
     /// A mistyped number would be a stranger's, and its carrier could not tell from the request.

@@ -39,9 +39,7 @@ struct PortInPages: Sendable {
             let shown = PortInModel(plan: plan, form: form, request: request)
             if let problem = shown.onlyProblem { return await page(request, pins, plan, problem: problem) }
             if isSubmitted, plan.groups.count == 1, plan.groups[0].isPlaced {
-                let group = plan.groups[0]
-                let warnings = group.isOrder ? [] : shown.warnings(about: group)
-                return request.redirect(shown.path(of: group), notice: shown.notice, warnings: warnings)
+                return request.redirect(shown.path(of: plan.groups[0]), notice: shown.notice)
             }
             var model = shown.model(isSubmitted: isSubmitted)
             (model["wasEdited"], model["checked"]) = (wasEdited, fingerprint)

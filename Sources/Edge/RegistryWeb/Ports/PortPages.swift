@@ -162,8 +162,7 @@ struct PortPages: Sendable {
                 entry.isReversed ? "Reversed" : PortWords.state(entry.state),
                 words.reason(of: entry), words.task(of: entry),
             ]
-            let rejected =
-                entry.isOrder ? entry.rejections.reduce(0) { $0 + $1.numbers.count } : entry.state == .rejected ? 1 : 0
+            let rejected = entry.rejections.reduce(0) { $0 + $1.numbers.count }
             let counts = ["\(entry.numbers.count)", "\(rejected)"]
             return [subject, head, carriers, status, times, counts].flatMap(\.self)
         }
