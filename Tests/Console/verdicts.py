@@ -52,7 +52,7 @@ def verdict_tests(demo, pages):
         demo.call("POST", f"/v1/numbers/{number}/allocate", losing, {"customer": "6103"})
         demo.call("POST", f"/v1/numbers/{number}/port", gaining, {"name": "Corner Bakery"})
         page, path = pages["carrier"], f"/numbers/{number}/port"
-        page.open(path).shows("Silence doesn't approve 1 number")
+        page.open(path).shows("Without an answer, 1 number is not ported")
         demo.call("POST", f"/v1{path}/approve", losing, {})
         page.open(path).press("Stop port for the customer").shows("Canceled by the losing carrier")
         assert demo.account("carrier")["mail"] in page.find("#timeline").text, page.find("#timeline").text

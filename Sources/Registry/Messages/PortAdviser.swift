@@ -62,7 +62,7 @@ struct PortAdviser {
         case .dateProposed:
             .answerDate(by: zone.words(port.proposalLapsesAt ?? port.closesAt), agreed: zone.words(port.dueAt))
         case .disputed: .resolveDispute(by: zone.words(deadline: port.conflictUntil ?? .latest))
-        case .stopped(_, let isCanceled): isLosing || isCanceled ? .nothing : .correct
+        case .stopped(_, let isCanceled): isLosing || isCanceled && !port.needsCorrection ? .nothing : .correct
         case .remark: .readRemark
         case .completed: isLosing ? .disconnect : .testCalls
         }

@@ -104,7 +104,7 @@ package struct PortSteps: Sendable {
             throw .invalid(
                 "numbers",
                 value: "\(stranger)",
-                rule: "must have left this port; start a new one for any other"
+                rule: "must have left this port, and \(stranger) has not; start a new port for it"
             )
         }
         let readable: PortRecord = order.readable
@@ -142,7 +142,7 @@ package struct PortSteps: Sendable {
             throw .invalid(
                 "numbers",
                 value: "\(number)",
-                rule: "must all be portable (\(obstacles[0].code)); name only those that are"
+                rule: "must all be portable, and \(number) is not (\(obstacles[0].code)); leave it out"
             )
         }
         // The account number is for one carrier.

@@ -59,7 +59,7 @@ struct PortVerdictTests: MergerFixture {
 
     @Test("The rest of an order keeps its verdict after the matching numbers are approved one by one")
     func rest() async throws {
-        let silence = "Silence doesn't approve 3 numbers whose account the request doesn't name."
+        let silence = "Without an answer, 3 numbers are not ported, for lack of the right account number."
         let path = "/v1/port-orders/" + (try await order(#""accountNumber": "acme","#)["id"]?.string ?? "")
         #expect(
             try await api.must(.get, path, as: owned.verizon)["verdictDetail"]?.string
@@ -87,7 +87,7 @@ struct PortVerdictTests: MergerFixture {
         let path = "/v1/port-orders/" + (try await order(#""accountNumber": "7","#)["id"]?.string ?? "")
         #expect(
             try await api.must(.get, path, as: owned.verizon)["verdictDetail"]
-                == "4 numbers match the account number. 1 number belongs to another account. Silence doesn't approve 1 number whose account the request doesn't name."
+                == "4 numbers match the account number. 1 number belongs to another account. Without an answer, 1 number is not ported, for lack of the right account number."
         )
     }
 

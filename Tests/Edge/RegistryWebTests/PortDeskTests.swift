@@ -241,6 +241,16 @@ struct PortDeskTests {
         #expect(refused.status == 422 && refused.text.contains(#"name="all" value="1"> All in this port"#))
     }
 
+    @Test("A preview says what is wrong with a range, and that the account number is missing")
+    func previewHints() async throws {
+        let number = try await telnyxNumbers(1).numbers[0]
+        let typed = ["csv": "\(number)\n\(home)2127360109 to 0101\n+44 1632 960400-0410", "name": "Zenith"]
+        let text = try await web.post("/ports/new", as: .carrier, typed).text
+        for hint in ["ends before it starts", "write “to” between its ends", "There is no account number"] {
+            #expect(text.contains(hint), "\(hint)")
+        }
+    }
+
     @Test("The losing carrier of a single port is told how far it can postpone it")
     func latestDate() async throws {
         let request = RegistryFixture.request("ask", web.core.telnyxCaller)

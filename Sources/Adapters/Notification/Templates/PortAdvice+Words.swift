@@ -64,7 +64,7 @@ extension PortAdvice.Step {
 
     private static func outcome(_ silence: PortSilence) -> String {
         silence == .approves
-            ? "the port is approved automatically, unless it lacks the customer's account number"
+            ? "the port is approved automatically, but only if it has the customer's account number"
             : "the request expires"
     }
 }

@@ -100,7 +100,7 @@ package struct PortVerdict: Sendable {
             hasOtherName ? "The name differs, which is no reason to reject the port." : nil,
             count == 0
                 ? nil
-                : "Silence doesn't approve \(count == 1 ? "1 number" : "\(count) numbers") whose account the request doesn't name.",
+                : "Without an answer, \(count == 1 ? "1 number is" : "\(count) numbers are") not ported, for lack of the right account number.",
         ]
         return (results + notes.compactMap(\.self)).joined(separator: " ")
     }

@@ -25,7 +25,7 @@ struct PortInModel {
             )
         }
         let rows =
-            form.list.unread.map { OutcomeRow.invalid($0.text, Explanation($0.problem).title) }
+            form.list.unread.map { OutcomeRow.invalid($0.text, Explanation($0.problem).sentence) }
             + site.folded(obstructed)
         let results: Model = [
             "heading": isSubmitted ? "\(size) submitted" : "\(size) can be ported", "size": size,
@@ -104,10 +104,11 @@ struct PortInModel {
     /// A mistyped number would be a stranger's, and its carrier could not tell from the request.
     private func anonymity(of group: PortInPlan.Group) -> [String] {
         let details = group.draft.details
-        guard !group.isPlaced, group.draft.pin == nil, details.name == nil, details.accountNumber == nil,
+        guard !group.isPlaced, group.draft.pin == nil, details.accountNumber == nil,
             request.caller?.role.isServed == false
         else { return [] }
-        return ["There is no name or account number, so the losing carrier can't check that this is your customer."]
+        let missing: String = details.name == nil ? "name or account number" : "account number"
+        return ["There is no \(missing), so the losing carrier can't check that this is your customer."]
     }
 
     private func problem(of group: PortInPlan.Group) -> Explanation? {

@@ -81,7 +81,7 @@ enum PortWords {
     /// Why a port failed. `state` is `.rejected`, `.expired`, or `.cancelled` if the subscriber stopped the port.
     static func failure(_ state: PortState, _ cause: PortCause?) -> String {
         if state == .expired { return "Not approved in time" }
-        return cause.map { Self.cause($0) } ?? "Stopped by the subscriber or customer"
+        return cause.map { Self.cause($0) } ?? "Stopped by or for the customer"
     }
 
     /// Why numbers have left an order, or an empty text if their carrier has simply removed them.
@@ -132,7 +132,7 @@ enum PortWords {
     /// What happens if the losing carrier does not respond.
     static func silence(_ silence: PortSilence) -> String {
         switch silence {
-        case .approves: "otherwise the port is auto-approved, unless it lacks the account number"
+        case .approves: "otherwise the port is auto-approved, but only if its account number is right"
         case .refuses: "otherwise the request expires"
         }
     }
