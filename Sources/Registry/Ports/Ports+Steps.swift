@@ -213,7 +213,9 @@ extension PortStep {
 
     /// In an order, a number's routing overrides that of the others.
     fileprivate func limited(to number: TelephoneNumber) -> Self {
-        guard case .route(let changes) = self, changes.numbers.isEmpty || !changes.common.isEmpty else { return self }
-        return .route(.init(numbers: changes.numbers.merging([number: changes.common]) { $1 }))
+        guard !routing.common.isEmpty || operation == .setRouting && routing.numbers.isEmpty else { return self }
+        var step: Self = self
+        step.routing = .init(numbers: routing.numbers.merging([number: routing.common]) { $1 })
+        return step
     }
 }

@@ -87,6 +87,18 @@ struct PortStepTests: MergerFixture {
         #expect(try await api.must(.get, path, as: owned.telnyx)["status"]?.string == "conflict")
     }
 
+    @Test("The routing that resumes a port through one of its numbers is that number's own")
+    func routingOfResumption() async throws {
+        let (path, own) = (try await order(), "/v1/numbers/\(numbers[0])/port")
+        try await api.must(.post, own + "/routing", as: owned.telnyx, #"{"cnam": "FIRST"}"#)
+        try await api.must(.post, path + "/dispute", as: owned.verizon, #"{"cause": "general"}"#)
+        api.core.clock.advance(seconds: 7 * 3_600)
+        try await api.must(.post, own + "/resubmit", as: owned.telnyx, #"{"routing": {"cnam": "SECOND"}}"#)
+        let port = try await api.must(.get, path, as: owned.telnyx)
+        #expect(port["numbers"]?.elements?.first?["routing"]?["cnam"]?.string == "SECOND")
+        #expect(port["routing"]?["cnam"]?.string == nil)
+    }
+
     @Test("Approving the matching numbers rejects the others, and a program can still reject them itself")
     func matching() async throws {
         let path = try await order()

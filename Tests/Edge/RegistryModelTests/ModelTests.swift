@@ -43,8 +43,14 @@ struct ModelTests {
     @Test("An approved number ports, and a refused or locked one doesn't", arguments: Budget.seeds(brief: 2, deep: 20))
     func negotiatedOrders(seed: UInt64) async throws {
         let world = try await World(seed: seed)
-        try await world.run([World.Action(1) { try await $0.negotiateOrder() }], steps: 30)
-        #expect(world.oracle.numbers.values.contains { $0.versions.contains { $0.facts.port?.proposedDueAt != nil } })
+        var hasProposal: Bool {
+            world.oracle.numbers.values.contains { $0.versions.contains { $0.facts.port?.proposedDueAt != nil } }
+        }
+        // Some seeds need more steps until a carrier asks for an earlier date.
+        for _ in 0..<4 where !hasProposal {
+            try await world.run([World.Action(1) { try await $0.negotiateOrder() }], steps: 30)
+        }
+        #expect(hasProposal)
         report(world.violations)
     }
 
