@@ -87,10 +87,11 @@ struct PortStepTests: MergerFixture {
         #expect(try await api.must(.get, path, as: owned.telnyx)["status"]?.string == "conflict")
     }
 
-    @Test("The routing that resumes a port through one of its numbers is that number's own")
+    @Test("The routing that resumes a port through its only number is that number's own")
     func routingOfResumption() async throws {
         let (path, own) = (try await order(), "/v1/numbers/\(numbers[0])/port")
         try await api.must(.post, own + "/routing", as: owned.telnyx, #"{"cnam": "FIRST"}"#)
+        try await api.must(.post, path + "/cancel", as: owned.telnyx, #"{"numbers": \#(numbers[1...])}"#)
         try await api.must(.post, path + "/dispute", as: owned.verizon, #"{"cause": "general"}"#)
         api.core.clock.advance(seconds: 7 * 3_600)
         try await api.must(.post, own + "/resubmit", as: owned.telnyx, #"{"routing": {"cnam": "SECOND"}}"#)
