@@ -47,7 +47,8 @@ extension Messages {
         let numbers = reversal.numbers.isEmpty ? .sortedOnce(reversal.skipped.values.joined()) : reversal.numbers
         guard let notice = reversal.notice, let first = numbers.first else { return [] }
         let (port, zone) = (reversal.port, TimeZones.zone(of: first, in: records))
-        let owners: Owners = { notice.kind == .completed ? await self.owners(of: $0, around: port) : [] }
+        var owners: Owners?
+        if notice.kind == .completed { owners = { await self.owners(of: $0, around: port) } }
         var subject = PortSubject(first: first, gaining: company(port.gaining), losing: company(port.losing))
         let cause: String = "port reversal \(reversal.id.uuid)"
         return await listeners(notice.carriers, numbers, owners, reversal.isWholeOrder ? .ifUnreached : .always).map {

@@ -27,14 +27,15 @@ extension Messages {
                 guard let order: PortRecord = await version(number, key, isPatient: isPatient),
                     let former: PortRecord = await version(number - 1, key, isPatient: isPatient)
                 else { continue }
-                let notices = await notices(of: order, after: former) { await owners(of: $0, in: order) }
+                let notices = await notices(of: order, after: former) { await self.owners(of: $0, in: order) }
                 batches.append(NoticeBatch(row: row, provenance: order.provenance, notices: notices))
             }
         }
         return batches
     }
 
-    func notices(of port: PortRecord, after former: PortRecord?, _ owners: Owners) async -> [AddressedNotice] {
+    func notices(of port: PortRecord, after former: PortRecord?, _ owners: @escaping Owners) async -> [AddressedNotice]
+    {
         var addressed: [AddressedNotice] = []
         for notice in port.notices(after: former) {
             let zone: CivilZone = TimeZones.zone(of: port.numbers.first ?? notice.numbers[0], in: records)
@@ -51,7 +52,7 @@ extension Messages {
             for listener in await listeners(
                 notice.carriers,
                 notice.numbers,
-                notice.isForOwners ? owners : { _ in [] },
+                notice.isForOwners ? owners : nil,
                 lines
             ) {
                 let reader: Addressee.Reader = listener.addressee.reader
@@ -77,8 +78,9 @@ extension Messages {
         return TimeZones.zone(of: line, in: records).morning(forCallAt: time, due: due)
     }
 
-    /// Returns the carriers' desks and the numbers' owners, each once.
-    func listeners(_ carriers: [OCN], _ numbers: [TelephoneNumber], _ owners: Owners, _ lines: PortListener.Lines) async
+    /// Returns the carriers' desks and the numbers' owners, each once. Without `owners`, no number is read.
+    func listeners(_ carriers: [OCN], _ numbers: [TelephoneNumber], _ owners: Owners?, _ lines: PortListener.Lines)
+        async
         -> [PortListener]
     {
         var people: [CustomerID: [Addressee]] = [:]
@@ -86,7 +88,9 @@ extension Messages {
         var listeners: [PortListener] = []
         var places: [ContactAddress: Int] = [:]
         for number in numbers {
-            guard let entry = records.local(RegisterKeys.key(number), as: NumberRecord.self) else { continue }
+            guard let owners, let entry = records.local(RegisterKeys.key(number), as: NumberRecord.self) else {
+                continue
+            }
             var addressees: [Addressee] = []
             let owned: [NumberRecord] = await owners(entry)
             if lines == .always, let last = owned.last { addressees = [last.subscriber(at: last.portAddress)] }

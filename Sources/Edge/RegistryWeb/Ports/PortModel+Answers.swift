@@ -22,6 +22,7 @@ extension PortModel {
         let canResume: Bool = port.state == .conflict && !port.removals.isEmpty && allows(.resubmit())
         let resumption =
             canResume ? PortAction(label: "Resume port", path: address.path + "/resubmit", style: .main) : nil
+        let cancellation: PortAction? = cancellation
         let actions: [PortAction?] = [portNow, canApprove ? suggested ?? approval : resumption, cancellation]
         // The rules treat waiting and approved numbers differently, so ask about one of each.
         let samples: [TelephoneNumber] = [port.asked.first, port.agreed.first].compactMap(\.self)

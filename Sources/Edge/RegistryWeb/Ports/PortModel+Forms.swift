@@ -48,9 +48,7 @@ extension PortModel {
         guard obstacle == nil || canDismiss, request.may(.resubmitPort, .init(ocn: port.gaining)) else { return nil }
         var form: Model = PortDetailsModel.fields(request.form, otherwise: port.details)
         form["obstacle"] = obstacle.map { Explanation($0, site: site).title } ?? ""
-        (form["canDismiss"], form["isUnfolded"]) = (
-            canDismiss, canDismiss || !port.isDismissed || isAnswer(to: "resubmit")
-        )
+        (form["canDismiss"], form["isUnfolded"]) = (canDismiss, !port.isDismissed || isAnswer(to: "resubmit"))
         form["wasStopped"] = port.removals.contains {
             $0.isFailure && $0.state == .cancelled && $0.numbers.contains(where: numbers.isSortedAndContains)
         }

@@ -7,7 +7,7 @@ import RegistryHTTP
 /// Display text for ports.
 enum PortWords {
     /// Formats a count of phone numbers, such as `300 numbers`.
-    static func count(_ count: Int) -> String { ProgressText.grouped(count) + (count == 1 ? " number" : " numbers") }
+    static func count(_ count: Int) -> String { CountWords.counted(count, "number") }
 
     /// Formats a port's size, such as `6 of 9 numbers` if some numbers have left it and others remain.
     static func count(_ remaining: Int, of requested: Int) -> String {
