@@ -55,6 +55,7 @@ final class SheetRows {
 
     init(_ budget: WorkbookBudget, _ shape: Shape = Shape(), pass: Pass = .write) {
         (self.budget, self.shape, self.pass) = (budget, shape, pass)
+        writer.quotesOtherDelimiters = true
     }
 
     /// Hides columns. A sheet describes its columns in order.

@@ -50,9 +50,6 @@ public struct ColumnMapping: Hashable, Sendable {
 
     public init() {}
 
-    /// Reads the numbers from the column at a position, starting at 1.
-    init(numbersAt position: Int) { columns = ["\(position)": NumberField.number.name] }
-
     /// Parses pairs such as `Line Usage=state`, `Spare=available` and `Centrex=landline`.
     package init(columns: [String], states: [String], lineTypes: [String] = []) throws(FieldError) {
         for pair in columns {
@@ -97,27 +94,31 @@ public struct ColumnMapping: Hashable, Sendable {
         return mapping
     }
 
-    /// Returns this mapping with headings in place of its positions, unless one of them has no heading of its own.
-    func naming(_ headings: [String]) -> ColumnMapping {
-        let names = headings.map(ColumnPlaces.plainName)
-        var mapping = self
-        mapping.columns = [:]
-        for (place, name) in names.enumerated() where !name.isEmpty && names.count(where: { $0 == name }) == 1 {
-            mapping.columns[name] = columns["\(place + 1)"]
+    /// Returns this mapping with the numbers in the column at a position, starting at 1.
+    func choosing(_ position: Int) -> ColumnMapping {
+        var mapping: ColumnMapping = self
+        mapping.columns["\(position)"] = NumberField.number.name
+        return mapping
+    }
+
+    /// Returns the field that each column is mapped to. Digits mean a position, unless they are a heading.
+    func fields(in header: CSVHeader) -> [Int: String] {
+        guard !columns.isEmpty else { return [:] }
+        let names: [String] = header.columns.map(ColumnPlaces.plainName)
+        var fields: [Int: String] = [:]
+        for (place, name) in names.enumerated() {
+            fields[place] =
+                columns["\(place + 1)"].flatMap { names.contains("\(place + 1)") ? nil : $0 } ?? columns[name]
         }
-        return mapping.columns.count == columns.count ? mapping : self
+        return fields
     }
 
     /// The state that the user chose for a status value.
     func state(for value: String) -> String? { states.isEmpty ? nil : states[ColumnPlaces.plainName(value)] }
 
-    /// Whether columns are named by their position, as in `2=number`, which needs no header row.
-    public var namesPositions: Bool { !columns.isEmpty && columns.keys.allSatisfy { Int($0) != nil } }
-
-    /// The last column that is named by position, if the numbers' column is named that way.
-    var lastPosition: Int? {
-        guard namesPositions, columns.values.contains(where: NumberColumns.targets.contains) else { return nil }
-        return columns.keys.compactMap { Int($0) }.max()
+    /// The index of the numbers' column, if it is named by position, as in `2=number`. That needs no header row.
+    var numberPlace: Int? {
+        columns.compactMap { ["number", "from"].contains($1) ? Int($0) : nil }.filter { $0 > 0 }.min().map { $0 - 1 }
     }
 
     /// Whether the user said which columns to use, and not only which to ignore.

@@ -29,12 +29,10 @@ public struct ColumnPlaces: Hashable, Sendable {
 
     /// Applies a mapping. `targets` are the names of the fields that a column can be mapped to.
     init(_ header: CSVHeader, mapping: ColumnMapping, targets: [String]) throws(FieldError) {
-        // A column without a heading goes by its position.
-        let written = header.columns.map(Self.plainName).enumerated().map { place, name in
-            name.isEmpty && mapping.columns["\(place + 1)"] != nil ? "\(place + 1)" : name
-        }
+        let written = header.columns.map(Self.plainName)
+        let fields: [Int: String] = mapping.fields(in: header)
         for (name, field) in mapping.columns.sorted(by: <) {
-            guard written.contains(name) else {
+            guard written.contains(name) || written.indices.contains(where: { "\($0 + 1)" == name }) else {
                 throw FieldError(field: name, value: "", rule: "is mapped, but the header row has no such column")
             }
             let targets = targets + mapping.customFields.active.map(\.name)
@@ -53,10 +51,10 @@ public struct ColumnPlaces: Hashable, Sendable {
         self.header = header
         let isKazoo = written.contains("e164") && written.contains("cnamoutbound")
         self.isKazoo = isKazoo
-        let taken = Set(written.map { mapping.columns[$0] ?? $0 })
+        let taken = Set(written.enumerated().map { fields[$0] ?? $1 })
         let known = isKazoo ? Self.kazooNames.filter { taken.isDisjoint(with: $0.value) }.mapValues { $0[0] } : [:]
-        names = written.map { mapping.columns[$0] ?? known[$0] ?? $0 }
-        mapped = Set(written.indices.filter { mapping.columns[written[$0]] != nil })
+        names = written.enumerated().map { fields[$0] ?? known[$1] ?? $1 }
+        mapped = Set(fields.keys)
         (lineTypes, unread) = (mapping.lineTypes, mapping.unread)
     }
 
@@ -122,8 +120,8 @@ public struct ColumnPlaces: Hashable, Sendable {
 
     func isMapped(_ place: Int) -> Bool { mapped.contains(place) }
 
-    /// Returns a column's name in the table.
-    func name(_ place: Int) -> String { header.columns[place] }
+    /// Returns a column's name in the table, or its position if it has none.
+    func name(_ place: Int) -> String { header.columns[place].isEmpty ? "\(place + 1)" : header.columns[place] }
 
     /// Whether a record has a cell for every column that the import uses, and no data beyond the header's last column.
     /// Shorter rows are allowed, because some reports have one more column in the header than in the rows.

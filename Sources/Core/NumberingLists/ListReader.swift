@@ -39,8 +39,9 @@ package struct ListReader<List: NumberingList> {
     /// Returns the next row, or `nil` at the end. A range has one row for each of its numbers.
     package mutating func next() throws -> CSVRecord? {
         if let record = range?.next() { return record }
-        while let record = try rows.next() {
+        while var record = try rows.next() {
             if Self.repeats(list.places.header, record) { continue }
+            list.complete(&record)
             let numbers =
                 list.expanded(record).map { AnyCollection($0) } ?? blocks?.parts(of: record).map { AnyCollection($0) }
             try admit(record, rangeSize: numbers?.count)

@@ -27,7 +27,8 @@ package struct ListTable<List: NumberingList>: Sendable {
     package init(_ bytes: [UInt8], firstLine: Int = 1, limit: Int = 1_000_000, mapping: ColumnMapping = ColumnMapping())
         throws(ListProblem)
     {
-        try self.init(unjudged: bytes, firstLine: firstLine, limit: limit, mapping: mapping)
+        let rows: TableRows = TableRows(bytes, TableReader(List.vocabulary(mapping), firstLine: firstLine))
+        try self.init(unjudged: rows, limit: limit, mapping: mapping)
         guard var survey = list.survey else { return }
         do throws(FieldError) {
             for record in records where !Reading.isAbandoned { try survey.add(record) }
@@ -39,9 +40,8 @@ package struct ListTable<List: NumberingList>: Sendable {
     }
 
     /// Parses a table, and leaves the survey of its unused columns to the caller.
-    init(unjudged bytes: [UInt8], firstLine: Int = 1, limit: Int, mapping: ColumnMapping) throws(ListProblem) {
+    init(unjudged rows: TableRows, limit: Int, mapping: ColumnMapping) throws(ListProblem) {
         do {
-            let rows = TableRows(bytes, TableReader(List.vocabulary(mapping), firstLine: firstLine))
             var reader = try ListReader<List>(rows, limit: .rows(limit), mapping: mapping)
             (list, headingLine, records) = (reader.list, reader.rows.reader.headingLine, [])
             while let record = try reader.next() { records.append(record) }

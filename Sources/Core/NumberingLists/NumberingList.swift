@@ -46,6 +46,9 @@ package protocol NumberingList: Sendable {
     /// The columns that hold telephone numbers and ranges, or `nil` if the list is not about numbers.
     var numberColumns: NumberColumns? { get }
 
+    /// Corrects what a person may leave out of a row, before it is read.
+    func complete(_ record: inout CSVRecord)
+
     /// Parses a record. Returns `nil` if the record describes a code or number that is unassigned or not in service.
     ///
     /// - Throws: A `FieldError` if a cell is not valid for its column.
@@ -77,6 +80,8 @@ extension NumberingList {
 
     package mutating func learn(from records: [CSVRecord]) {}
 
+    package func complete(_ record: inout CSVRecord) {}
+
     /// Locates the columns by their headings and the first records, and learns from those records.
     package init(_ header: CSVHeader, mapping: ColumnMapping, firstRecords records: [CSVRecord]) throws(FieldError) {
         try self.init(header, mapping: ColumnGuess(header, records, mapping, for: Self.self).mapping)
@@ -84,22 +89,28 @@ extension NumberingList {
     }
 
     package static func vocabulary(_ mapping: ColumnMapping) -> TableVocabulary {
-        if isAboutNumbers, let last = mapping.lastPosition {
-            var vocabulary = TableVocabulary { _ in false }
-            vocabulary.columnsOfRow = { $0.count < last ? nil : $0.indices.map { "\($0 + 1)" } }
-            return vocabulary
-        }
+        let isChosen: Bool = isAboutNumbers && mapping.numberPlace != nil
         var vocabulary = TableVocabulary(
-            columnsWithoutHeading: columnsWithoutHeading,
+            columnsWithoutHeading: isChosen ? nil : columnsWithoutHeading,
             optionalColumnCount: optionalColumnCount
         ) { heading in
             let name = ColumnPlaces.plainName(heading)
-            return columnNames.contains(name) || mapping.columns[name] != nil
+            return columnNames.contains(name) || Int(name) == nil && mapping.columns[name] != nil
                 || (isAboutNumbers && (NumberHeading.isLikely(name) || NumberParts.columnNames.contains(name)))
         }
         vocabulary.isRow = { isRowWithoutHeading($0) }
         vocabulary.isUsable = { (try? Self(CSVHeader($0), mapping: mapping)) != nil }
+        if isChosen || Self.self == NumberColumnList.self { vocabulary.numberCells = numberCells(mapping) }
         return vocabulary
+    }
+
+    static func numberCells(_ mapping: ColumnMapping) -> NumberCells {
+        NumberCells(
+            place: mapping.numberPlace,
+            isRagged: Self.self == NumberColumnList.self,
+            isNumber: { NumberTexts.isNumber($0) || NumberTexts.hasTrunkPrefix($0) },
+            isWords: CellWords.isWords
+        )
     }
 
     /// Returns the test for the headings that mean something, by which a sheet's header of two rows is joined.

@@ -37,10 +37,12 @@ public struct TableSketch: Sendable {
     /// Returns `nil` if the text is not a table with a header row. Set `suggests` if the user will review the guesses.
     package init?<List: MappableList>(_ bytes: [UInt8], as _: List.Type, mapping: ColumnMapping, suggests: Bool = false)
     {
-        let anyNames = TableVocabulary { $0.contains(where: \.isLetter) }
-        guard let (reader, records) = Self.read(bytes, List.vocabulary(mapping)) ?? Self.read(bytes, anyNames),
-            reader.headingLine != nil, let header = reader.header
+        var vocabulary: TableVocabulary = List.vocabulary(mapping)
+        vocabulary.numberCells = List.numberCells(mapping)
+        var rows: TableRows = TableRows(bytes, TableReader(vocabulary))
+        guard let records = try? rows.peek(20_000), rows.reader.headingLine != nil, let header = rows.reader.header
         else { return nil }
+        let chosen: [Int: String] = mapping.fields(in: header)
         var guess = ColumnGuess(header, records, mapping, for: List.self)
         if suggests { guess.addSuggestions(for: List.self) }
         let fields = guess.fields
@@ -50,14 +52,13 @@ public struct TableSketch: Sendable {
         for record in records where !Reading.isAbandoned { try? survey?.add(record) }
         let (targets, doubts) = (list?.targets, survey?.doubts ?? [])
         columns = header.columns.indices.filter { place in
-            place < Self.limit || doubts.contains { $0.place == place }
-                || mapping.columns[header.columns[place].listKey] != nil
+            place < Self.limit || doubts.contains { $0.place == place } || chosen[place] != nil
         }.compactMap { place in
             let (heading, name) = (header.columns[place], ColumnPlaces.plainName(header.columns[place]))
             let doubt = doubts.first { $0.place == place }
-            guard !name.isEmpty || doubt != nil || mapping.columns["\(place + 1)"] != nil else { return nil }
+            guard !name.isEmpty || doubt != nil || chosen[place] != nil else { return nil }
             // While one column stops the import, the others are still known by their own headings.
-            let isSettled = targets != nil && mapping.columns[name] == nil
+            let isSettled = targets != nil && chosen[place] == nil
             let field = isSettled ? targets?[place] : fields[place] ?? List.field(of: heading)
             let isImported =
                 field.map {
@@ -90,11 +91,6 @@ public struct TableSketch: Sendable {
             let row = records.first { place < $0.fields.count && $0.fields[place] == value }
             return Value(value: value, recognized: row.flatMap { column?.state(at: place, in: $0, places) }?.name)
         }
-    }
-
-    private static func read(_ bytes: [UInt8], _ vocabulary: TableVocabulary) -> (TableReader, [CSVRecord])? {
-        var rows = TableRows(bytes, TableReader(vocabulary))
-        return (try? rows.peek(20_000)).map { (rows.reader, $0) }
     }
 
     /// The different values of a column, in the order in which they first appear.

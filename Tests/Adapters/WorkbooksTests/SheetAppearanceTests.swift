@@ -17,6 +17,9 @@ struct SheetAppearanceTests {
         }
     }
 
+    @Test("No reader can take a cell's punctuation for the sheet's delimiter")
+    func delimitersInCells() throws { try expect(DrawnSheet(["1;2", "3|4"]).files, ["\"1;2\"", "\"3|4\""]) }
+
     @Test("A value that is merged down belongs to each row that has values, and to no later row")
     func mergedDown() throws {
         let sheet = DrawnSheet(["Customer,Number,Status", "Acme,1,On", "^,2,Off", "^,,^", "^,3,^", ",4,", "Total,<,4"])

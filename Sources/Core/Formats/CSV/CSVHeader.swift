@@ -2,15 +2,18 @@
 package struct CSVHeader: Hashable, Sendable {
     /// The names in file order, lowercased and with surrounding spaces removed.
     package let columns: [String]
+    /// The names as they were written.
+    package let written: [String]
+
     /// Whether a name was written with a capital first letter, which this program never does.
-    package let isCapitalized: Bool
+    package var isCapitalized: Bool { written.contains { $0.first?.isUppercase == true } }
 
     package init(_ record: CSVRecord) {
         self.init(record.fields)
     }
 
     package init(_ names: [String]) {
-        isCapitalized = names.contains { $0.first?.isUppercase == true }
+        written = names
         columns = names.map { name in
             String(name.drop { $0 == " " }.reversed().drop { $0 == " " }.reversed()).lowercased()
         }

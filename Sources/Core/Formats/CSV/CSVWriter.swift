@@ -7,6 +7,8 @@ package struct CSVWriter: Sendable {
     package private(set) var bytes: [UInt8] = []
     /// The number of fields written to the current line.
     private var fieldCount = 0
+    /// Whether to quote the fields that have another usual delimiter, so that a reader finds only the commas.
+    package var quotesOtherDelimiters: Bool = false
 
     /// Creates a writer that reserves `capacity` bytes for its output.
     package init(capacity: Int = 0) {
@@ -26,7 +28,9 @@ package struct CSVWriter: Sendable {
         if fieldCount > 0 { bytes.append(UInt8(ascii: ",")) }
         fieldCount += 1
         guard let text else { return }
-        let quotes = CSVWriter.needsQuotes(text)
+        let quotes =
+            CSVWriter.needsQuotes(text)
+            || quotesOtherDelimiters && text.utf8.contains(where: TableLayout.separators.contains)
         if quotes { bytes.append(0x22) }
         if SpreadsheetText.needsApostrophe(text) { bytes.append(UInt8(ascii: "'")) }
         if quotes {

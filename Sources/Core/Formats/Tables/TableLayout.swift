@@ -9,7 +9,7 @@ struct TableLayout {
 
     /// The number of lines searched for the header, after leading blank lines. Reports often start with a short title.
     private static let lineCount = 20
-    private static let separators = [UInt8(ascii: ","), UInt8(ascii: ";"), 0x09, UInt8(ascii: "|")]
+    static let separators = [UInt8(ascii: ","), UInt8(ascii: ";"), 0x09, UInt8(ascii: "|")]
 
     /// Detects the layout. `isWhole` indicates that `text` is the entire table rather than only its start.
     init(_ text: [UInt8], _ vocabulary: TableVocabulary, firstLine: Int, isWhole: Bool) throws(TableProblem) {
@@ -28,7 +28,7 @@ struct TableLayout {
         guard !lines.isEmpty else { throw .lineTooLong(line: startLine) }
         let candidates = separators.map { Candidate($0, lines, vocabulary, firstLine: startLine) }
         if let best = candidates.max(by: { $0.weight < $1.weight }), let heading = best.heading,
-            !best.hasRecords(of: vocabulary, before: heading)
+            !best.hasRecords(of: vocabulary, before: heading), !best.isChance(heading, vocabulary)
         {
             guard heading.fields.count <= TableReader.maximumColumns else {
                 throw .tooManyColumns(heading.fields.count, line: heading.line)
@@ -36,18 +36,27 @@ struct TableLayout {
             separator = best.separator
             header = CSVHeader(heading)
             headingLine = heading.line
-            skip(heading.line - startLine, of: text)
         } else if let best = candidates.flatMap({ $0.shapes(vocabulary) }).max(by: { $0.weight < $1.weight }) {
             (separator, header) = (best.separator, CSVHeader(best.columns))
+        } else if let cells = vocabulary.numberCells, !Self.isBinary(lines),
+            let best = candidates.max(by: { cells.weight(of: $0.records) < cells.weight(of: $1.records) })
+        {
+            let heading: CSVRecord? = cells.heading(among: best.records)
+            let records: [CSVRecord] = Candidate.records(Array(text[start...]), best.separator, firstLine: startLine)
+            (separator, headingLine) = (best.separator, heading?.line)
+            header = CSVHeader(cells.columns(under: heading, in: records))
         } else {
             throw Self.problem(candidates.flatMap(\.records), lines)
         }
+        if let headingLine { skip(headingLine - startLine, of: text) }
     }
+
+    /// A control character with a code below 0x09 (tab) indicates a binary file.
+    private static func isBinary(_ lines: [UInt8]) -> Bool { lines.contains { $0 < 0x09 } }
 
     /// Returns the error that explains why no header row was found.
     private static func problem(_ records: [CSVRecord], _ lines: [UInt8]) -> TableProblem {
-        // A control character with a code below 0x09 (tab) indicates a binary file.
-        if lines.contains(where: { $0 < 0x09 }) { return .notText }
+        if isBinary(lines) { return .notText }
         if let wide = records.first(where: { $0.fields.count > TableReader.maximumColumns }) {
             return .tooManyColumns(wide.fields.count, line: wide.line)
         }
@@ -96,7 +105,7 @@ struct TableLayout {
 /// The first lines of the table, parsed with one candidate delimiter.
 private struct Candidate {
     let separator: UInt8
-    private(set) var records: [CSVRecord] = []
+    let records: [CSVRecord]
     /// The record with the most recognized column names. If several records have equally many, the earliest record is
     /// used.
     private(set) var heading: CSVRecord?
@@ -104,19 +113,35 @@ private struct Candidate {
 
     init(_ separator: UInt8, _ lines: [UInt8], _ vocabulary: TableVocabulary, firstLine: Int) {
         self.separator = separator
-        var reader = CSVReader(separator: separator, firstLine: firstLine)
-        var records: [CSVRecord] = []
-        reader.read(lines) { records.append($0) }
-        reader.finish { records.append($0) }
+        records = Self.records(lines, separator, firstLine: firstLine)
         for record in records where record.problem == nil && !record.fields.contains(where: Self.isTelephoneNumber) {
             let count = record.fields.count(where: vocabulary.knows)
             // One cell of a data row can equal a column's name by chance.
             if count == 1, vocabulary.columnsOfRow?(record.fields) != nil { continue }
+            if count == 1, vocabulary.numberCells?.isRow(record) == true { continue }
             let mayBeUsable = record.fields.count <= TableReader.maximumColumns
             let rank = count == 0 ? 0 : 2 * count + (mayBeUsable && vocabulary.isUsable(record.fields) ? 1 : 0)
             if rank > known { (heading, known) = (record, rank) }
         }
-        self.records = records
+    }
+
+    static func records(_ text: [UInt8], _ separator: UInt8, firstLine: Int) -> [CSVRecord] {
+        var (reader, records): (CSVReader, [CSVRecord]) = (CSVReader(separator: separator, firstLine: firstLine), [])
+        reader.read(text) { records.append($0) }
+        reader.finish { records.append($0) }
+        return records
+    }
+
+    /// Whether a row with one known word is a title or a row of data after all.
+    func isChance(_ heading: CSVRecord, _ vocabulary: TableVocabulary) -> Bool {
+        guard let cells = vocabulary.numberCells, heading.fields.count(where: vocabulary.knows) == 1 else {
+            return false
+        }
+        let namesNumbers: Bool = cells.chosenCell(heading).map(vocabulary.knows) ?? vocabulary.isUsable(heading.fields)
+        if let other = cells.heading(among: records), other.line > heading.line {
+            return !namesNumbers || other.fields.count > heading.fields.count
+        }
+        return !namesNumbers && records.contains { $0.line < heading.line && cells.hasChosenNumber($0) }
     }
 
     /// A row with a telephone number is data or part of a letterhead, as in `Phone,212-555-0123`.

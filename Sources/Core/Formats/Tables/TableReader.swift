@@ -13,6 +13,8 @@ package struct TableReader: Sendable {
     package private(set) var header: CSVHeader?
     /// The line number of the header row, or `nil` if the table has none.
     package private(set) var headingLine: Int?
+    /// The delimiter, or `nil` until the layout has been detected.
+    package private(set) var separator: UInt8?
 
     private let vocabulary: TableVocabulary
     private let firstLine: Int
@@ -24,12 +26,6 @@ package struct TableReader: Sendable {
     package init(_ vocabulary: TableVocabulary, firstLine: Int = 1) {
         self.vocabulary = vocabulary
         self.firstLine = firstLine
-    }
-
-    /// Creates a reader that passes on every row, for text whose delimiter is known and whose header row is not.
-    package init(separator: UInt8) {
-        self.init(TableVocabulary { _ in false })
-        (reader, headingLine) = (CSVReader(separator: separator), 0)
     }
 
     /// Consumes the next chunk and calls `body` with each record that the chunk completes. The header row is skipped,
@@ -72,8 +68,7 @@ package struct TableReader: Sendable {
 
     private mutating func begin(isWhole: Bool, _ body: (CSVRecord) -> Void) throws(TableProblem) {
         let layout = try TableLayout(beginning, vocabulary, firstLine: firstLine, isWhole: isWhole)
-        header = layout.header
-        headingLine = layout.headingLine
+        (header, headingLine, separator) = (layout.header, layout.headingLine, layout.separator)
         var reader = CSVReader(separator: layout.separator, firstLine: layout.startLine)
         let isData = isData
         reader.read(Array(beginning[layout.start...])) { if isData($0) { body(Self.narrowed($0)) } }
@@ -93,6 +88,8 @@ package struct TableVocabulary: Sendable {
     package var optionalColumnCount: Int
     /// Replaces `columnsWithoutHeading` if they depend on the file. Returns the columns that suit a row, if any do.
     package var columnsOfRow: (@Sendable ([String]) -> [String]?)?
+    /// Lets a table of numbers have unknown headings, or none.
+    package var numberCells: NumberCells?
     /// The encoding to suggest for a file that is not UTF-8.
     package var usualEncoding: String?
     /// Delimiters to try besides the usual ones.

@@ -57,6 +57,16 @@ enum CellWords {
         return down.contains(word) || word.hasAny(of: downParts)
     }
 
+    /// Whether a cell is a name or a remark, as opposed to a number, a mistyped number or the `to` of a range.
+    static func isWords(_ cell: String) -> Bool {
+        cell.contains(where: \.isLetter) && cell.count(where: \.isNumber) < 7
+            && !isVanityNumber(cell) && !NumberRange.words.contains(cell.lowercased())
+    }
+
+    private static func isVanityNumber(_ cell: String) -> Bool {
+        cell.contains(where: \.isNumber) && !cell.contains(" ") && (try? NumberText(cell))?.digits.utf8.count ?? 0 >= 10
+    }
+
     static func isRegion(_ cell: String) -> Bool { regions.contains(cell.listKey) }
 
     /// Whether a cell stands for the one above it. CSV reads two bare ditto marks as quotes around the rest of a line.

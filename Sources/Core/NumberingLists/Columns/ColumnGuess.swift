@@ -10,6 +10,7 @@ struct ColumnGuess {
     private let names: [String]
     private let rows: ArraySlice<CSVRecord>
     private var given: ColumnMapping
+    private let chosen: [Int: String]
 
     /// The user's mapping together with the guesses.
     var mapping: ColumnMapping {
@@ -20,7 +21,7 @@ struct ColumnGuess {
 
     /// Makes the guesses on which heading and cells agree, which are safe even if nobody reviews them.
     init<List: NumberingList>(_ header: CSVHeader, _ records: [CSVRecord], _ given: ColumnMapping, for _: List.Type) {
-        (self.header, self.given) = (header, given)
+        (self.header, self.given, chosen) = (header, given, given.fields(in: header))
         names = header.columns.map(ColumnPlaces.plainName)
         rows = records.prefix(TableRows.sampleSize)
         guard List.isAboutNumbers else { return }
@@ -81,7 +82,7 @@ struct ColumnGuess {
 
     /// The columns that have a name and are neither mapped nor guessed.
     private var open: [Int] {
-        names.indices.filter { !names[$0].isEmpty && given.columns[names[$0]] == nil && fields[$0] == nil }
+        names.indices.filter { !names[$0].isEmpty && chosen[$0] == nil && fields[$0] == nil }
     }
 
     private var hasNumberColumn: Bool { mapping.columns.values.contains { $0 == "number" || $0 == "from" } }

@@ -32,30 +32,26 @@ public struct ColumnSurvey: Sendable {
     private var groups: GroupedRows?
     private var previousLine: Int = -1
 
-    /// Returns `nil` if there is nothing to judge. `targets` are the fields that are read, by column. `headings` are
-    /// needed only if `places` goes by positions.
+    /// Returns `nil` if there is nothing to judge. `targets` are the fields that are read, by column.
     init?(
         _ use: TableUse,
         _ places: ColumnPlaces,
         _ mapping: ColumnMapping,
         numbers: NumberColumns?,
         targets: [Int: String] = [:],
-        headings: [String] = [],
         isInService: @escaping @Sendable (CSVRecord) -> Bool = { _ in true }
     ) {
         (self.places, self.numbers, self.isInService) = (places, numbers, isInService)
         judge = ColumnJudge(use: use, mapping: mapping, fields: Set(targets.values), numbers: numbers, places: places)
         let isExport = OwnHeadings.isExport(places.header, mapping)
-        let read = PortRowColumns.headings(among: headings.isEmpty ? places.header.columns : headings, mapping).values
-            .joined()
+        let read = PortRowColumns.headings(in: places.header, mapping).values.joined()
         columns = places.unmapped.compactMap { place in
-            let heading = place < headings.count ? headings[place] : places.name(place)
-            guard mapping.columns[heading.listKey] == nil, mapping.columns["\(place + 1)"] == nil,
-                !read.contains(heading.listKey),
-                !isExport || !(use.isList || OwnHeadings.has(heading))
-            else { return nil }
-            let label = mapping.namesPositions || heading.listKey.isEmpty ? "\(place + 1)" : heading
-            return Column(place: place, label: label, heading: ColumnHeading(heading))
+            let heading = places.header.columns[place]
+            guard !read.contains(heading.listKey), !isExport || !(use.isList || OwnHeadings.has(heading)) else {
+                return nil
+            }
+            let label = heading.listKey.isEmpty ? "\(place + 1)" : heading
+            return Column(place: place, label: label, heading: ColumnHeading(places.header.written[place]))
         }
         let customers = targets.filter { ColumnJudge.customerFields.contains($0.value) }
         groups = isExport ? nil : GroupedRows(columns: Array(customers.keys))

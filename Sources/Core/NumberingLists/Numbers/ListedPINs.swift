@@ -19,12 +19,6 @@ package struct ListedPINs {
 
     package static let maskSign: Character = "•"
     private static let separators = ",;\t|"
-    private static let words: Set = [
-        "pin", "pins", "portingpin", "portpin", "transferpin", "portoutpin", "portingpac", "paccode", "passcode", "pac",
-        "rio", "nip",
-    ]
-    /// What else a PBX has PINs for.
-    private static let otherUses: Set = ["voicemail", "voice", "vm", "mailbox", "conference", "conf"]
 
     /// `kept` are the `pins` of the list that had these masks. A column that the `mapping` names has no PINs.
     package init(_ list: String, kept: [String] = [], limit: Int = .max, mapping: ColumnMapping = ColumnMapping()) {
@@ -32,47 +26,26 @@ package struct ListedPINs {
             problem = .tooMany(limit: limit)
             return
         }
-        func unmapped(_ cells: [Substring], where isWanted: (Substring) -> Bool) -> [Int] {
-            cells.indices.filter { place in
-                isWanted(cells[place]) && mapping.columns["\(place + 1)"] == nil
-                    && mapping.columns[ColumnPlaces.plainName(Self.bare(cells[place]))] == nil
-            }
-        }
-        var (column, separator, hasHeader, hasRows): (Int?, Character?, Bool, Bool) = (nil, nil, false, false)
+        let lines: [Substring] = list.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+        let columns: PINColumns = PINColumns(lines, mapping)
         var known: [String: Int] = [:]
-        for (index, line) in list.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).enumerated() {
+        for (index, line) in lines.enumerated() {
             guard !Reading.isAbandoned else {
                 (text, masked, problem) = ("", "", .abandoned)
                 return
             }
             if index > 0 { append("\n", masked: "\n") }
-            let cells = Self.cells(line, separator)
-            hasRows = hasRows || cells.contains { Self.isNumber(Self.bare($0)) }
-            if !hasRows, column == nil, cells.count > 1 {
-                hasHeader =
-                    hasHeader
-                    || cells.contains {
-                        NumberColumns.columnNames.contains(String($0).listKey)
-                            || NumberHeading.isLikely(String($0).listKey)
-                    }
-                if let place = unmapped(cells, where: hasHeader ? Self.isHeading : Self.isWord).first {
-                    // Another heading can have a comma.
-                    (hasHeader, separator) = (true, line[cells[max(place - 1, 0)].endIndex])
-                    let headings = Self.cells(line, separator)
-                    column = (unmapped(headings, where: Self.isWord) + unmapped(headings, where: Self.isHeading)).first
-                    append(line, masked: line)
-                    continue
-                }
-            }
+            let (cells, column) = (
+                Self.cells(line, columns.separator), index < columns.headingLine ? nil : columns.porting
+            )
             var found =
                 line.contains(where: { $0.isLetter || $0 == Self.maskSign }) || line.count(where: { $0 == "-" }) > 2
                 ? Self.obviousPINs(in: line) : []
             if found.isEmpty, let column, column < cells.count, !Self.bare(cells[column]).isEmpty {
                 found = [cells[column]]
-            } else if found.isEmpty, !hasHeader, cells.count > 1, Self.isNumber(Self.bare(cells[0])) {
-                found = unmapped(cells) { Self.isLikelyPIN(Self.bare($0), after: cells[0]) }.filter { $0 > 0 }.map {
-                    cells[$0]
-                }
+            } else if found.isEmpty, columns.separator == nil, cells.count > 1, Self.isNumber(Self.bare(cells[0])) {
+                found = cells.indices.dropFirst().filter { columns.mapped[$0] == nil }.map { cells[$0] }
+                    .filter { Self.isLikelyPIN(Self.bare($0), after: cells[0]) }
             }
             // A line break in a cell shifts the columns.
             if found.count > 1 || column != nil && !line.count(where: { $0 == "\"" }).isMultiple(of: 2) {
@@ -127,13 +100,6 @@ package struct ListedPINs {
             if character == "\"" { isQuoted.toggle() }
             return !isQuoted && (separator.map { $0 == character } ?? separators.contains(character))
         }
-    }
-
-    private static func isWord(_ cell: Substring) -> Bool { words.contains(String(cell).listKey) }
-
-    private static func isHeading(_ cell: Substring) -> Bool {
-        let parts = cell.lowercased().split { !$0.isLetter }.map(String.init)
-        return isWord(cell) || !words.isDisjoint(with: parts) && otherUses.isDisjoint(with: parts)
     }
 
     private static func bare(_ cell: Substring) -> String {

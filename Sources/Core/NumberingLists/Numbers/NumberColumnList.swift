@@ -26,6 +26,18 @@ public struct NumberColumnList: NumberingList {
         survey = ColumnSurvey(mapping.listUse, places, mapping, numbers: numbers)
     }
 
+    /// A list whose column had to be chosen is often typed by hand, with titles and remarks between its rows.
+    package func complete(_ record: inout CSVRecord) {
+        guard places.isMapped(numbers.first) else { return }
+        // A spreadsheet leaves out the empty cells at the end of a row.
+        record.fields += repeatElement("", count: max(places.header.columns.count - record.fields.count, 0))
+        let cell: String = record.fields[numbers.first]
+        // A stray quotation mark in a remark says nothing against the row's number.
+        if record.problem != nil, NumberTexts.isNumber(cell) { record.problem = nil }
+        if !record.fields.contains(where: { $0.contains(where: \.isNumber) }) { record.problem = nil }
+        if record.problem == nil, !cell.contains(where: \.isNumber) { record.fields[numbers.first] = "" }
+    }
+
     package func entry(_ record: CSVRecord) throws(FieldError) -> String? {
         guard !numbers.isTotal(record) else { return nil }
         let written = numbers.written(in: record, places)

@@ -66,14 +66,6 @@ public enum NumberTexts {
         let text: String
         let record: CSVRecord
         let list: NumberColumnList
-        /// The header row as it was written, or empty if the table has none.
-        let headings: [String]
-
-        /// An empty survey of the row's table, which goes by the headings even if the list goes by positions.
-        fileprivate func survey(_ mapping: ColumnMapping) -> ColumnSurvey? {
-            guard list.places.header != CSVHeader(headings) else { return list.survey }
-            return ColumnSurvey(mapping.listUse, list.places, mapping, numbers: list.numberColumns, headings: headings)
-        }
     }
 
     /// Also calls `onRow` for each number, unless the text is a plain list.
@@ -85,55 +77,40 @@ public enum NumberTexts {
         onRow: (TableRow) -> Void
     ) throws(Problem) -> [String] {
         guard !ListLength.exceeds(limit, text) else { throw .tooMany(limit: limit) }
-        var (survey, isFirst): (ColumnSurvey?, Bool) = (nil, true)
-        let texts = try texts(in: text, limit: limit, mapping, doubt) { row in
-            if isFirst { (survey, isFirst) = (row.survey(mapping), false) }
+        let (bytes, layout) = (Array(text.utf8), TableReader(NumberColumnList.vocabulary(mapping)))
+        let rows = { TableRows(bytes, layout) }
+        var table: ListTable<NumberColumnList>? = try table(rows(), limit: limit, mapping)
+        if table == nil, case let grid = NumberGrid(rows()), grid.isTable || mapping.mapsAnything {
+            let column: NumberGrid.Column = try grid.onlyColumn(mapping)
+            if column.heading != nil { doubt("The numbers are read from the column \(column).") }
+            table = try self.table(rows(), limit: limit, mapping.choosing(column.position))
+        }
+        guard let table else { return try expand(try cells(of: text), limit: limit) }
+        var (texts, survey): ([String], ColumnSurvey?) = ([], table.list.survey)
+        for record in table.records where !Reading.isAbandoned {
+            guard let text = try table.list.text(in: record) else { continue }
+            texts.append(text)
             // No single row stops a list.
-            try? survey?.add(row.record)
-            onRow(row)
+            try? survey?.add(record)
+            onRow(TableRow(text: text, record: record, list: table.list))
         }
         guard !Reading.isAbandoned else { throw .abandoned }
         if let doubts = survey?.doubts, !doubts.isEmpty { throw .doubts(doubts) }
         return texts
     }
 
-    private static func texts(
-        in text: String,
-        limit: Int,
-        _ mapping: ColumnMapping,
-        _ doubt: (String) -> Void,
-        _ onRow: (TableRow) -> Void
-    ) throws(Problem) -> [String] {
-        guard !mapping.namesPositions || ignoresOnlyUnnamed(mapping, in: text),
-            let table = try table(text, limit: limit, mapping)
-        else {
-            return try readWithoutKnownHeading(text, limit: limit, mapping, doubt, onRow)
-        }
-        var texts: [String] = []
-        for record in table.records {
-            guard let text = try table.list.text(in: record) else { continue }
-            texts.append(text)
-            onRow(TableRow(text: text, record: record, list: table.list, headings: table.list.places.header.columns))
-        }
-        return texts
-    }
-
-    /// Whether a mapping uses positions only to ignore columns that have no heading, so that the header row still counts.
-    private static func ignoresOnlyUnnamed(_ mapping: ColumnMapping, in text: String) -> Bool {
-        !mapping.choosesColumns && NumberColumnList.isList(Array(text.utf8), mapping: mapping)
-    }
-
-    /// Returns `nil` if the text has no header row that names the number column.
-    private static func table(_ text: String, limit: Int, _ mapping: ColumnMapping) throws(Problem)
+    /// Returns `nil` if neither a heading nor the user says which column has the numbers.
+    private static func table(_ rows: TableRows, limit: Int, _ mapping: ColumnMapping) throws(Problem)
         -> ListTable<NumberColumnList>?
     {
         do throws(ListProblem) {
-            return try ListTable<NumberColumnList>(unjudged: Array(text.utf8), limit: limit, mapping: mapping)
+            return try ListTable<NumberColumnList>(unjudged: rows, limit: limit, mapping: mapping)
         } catch {
             if case .tooManyRows = error { throw .tooMany(limit: limit) }
             if case .table(.abandoned) = error { throw .abandoned }
             if case .table(.notText) = error { throw .notText }
-            if case .heading(let error, let line) = error, error != NumberColumnList.noColumn {
+            if case .heading(let error, let line) = error, error != NumberColumnList.noColumn || mapping.choosesColumns
+            {
                 throw .invalid(error, line: line)
             }
             return nil
@@ -172,24 +149,9 @@ public enum NumberTexts {
         return texts
     }
 
-    // MARK: - Lists without a known header row
+    // MARK: - Plain lists
 
     typealias Row = (line: Int, cells: [String], hasTab: Bool, isSpaced: Bool)
-
-    private static func readWithoutKnownHeading(
-        _ text: String,
-        limit: Int,
-        _ mapping: ColumnMapping,
-        _ doubt: (String) -> Void,
-        _ onRow: (TableRow) -> Void
-    ) throws(Problem) -> [String] {
-        let grid = NumberGrid(text)
-        if mapping.choosesColumns { return try grid.texts(mapping, limit: limit, onRow) }
-        guard grid.isTable || mapping.mapsAnything else { return try expand(try cells(of: text), limit: limit) }
-        let column = try grid.onlyColumn(mapping)
-        if column.heading != nil { doubt("The numbers are read from the column \(column).") }
-        return try grid.texts(ColumnMapping(numbersAt: column.position), limit: limit, onRow)
-    }
 
     /// Returns the line of each number in a plain list.
     static func lines(ofPlain text: String, limit: Int) throws(Problem) -> [Int] {
@@ -303,6 +265,8 @@ public enum NumberTexts {
         guard cell.count(where: \.isNumber) >= 8, case .plain(let text) = DialPlanText(cell) else { return false }
         // A UUID can be spelled like a vanity number.
         return text.count(where: \.isNumber) >= 8 && WrittenDay(text) == nil && Identifier(uuid: text) == nil
+            // The parser takes whatever follows a semicolon for a parameter.
+            && (!text.contains(";") || text.contains("="))
             && ((try? NumberText(text)) != nil || isNationalAbroad(text) || (try? NumberRange(text)) != nil)
     }
 }

@@ -59,12 +59,14 @@ struct PortRowColumns {
 
     /// The normalized headings that count in a table. In one of our downloads, only added columns do, because the others
     /// describe its author's customers and past ports.
-    static func headings(among header: [String], _ mapping: ColumnMapping) -> [Column: Set<String>] {
+    static func headings(in table: CSVHeader, _ mapping: ColumnMapping) -> [Column: Set<String>] {
         guard case .portIn = mapping.listUse else { return [:] }
-        let table = CSVHeader(header)
         let isExport = OwnHeadings.isExport(table, mapping)
-        let added = table.columns.filter { !isExport || !(OwnHeadings.has($0) || headingsOfPortDownloads.contains($0)) }
-        let names = Set(added.map(\.listKey).filter { mapping.columns[$0] == nil } + mapping.columns.values)
+        let mapped: [Int: String] = mapping.fields(in: table)
+        let added = table.columns.enumerated().filter { place, name in
+            mapped[place] == nil && !(isExport && (OwnHeadings.has(name) || headingsOfPortDownloads.contains(name)))
+        }
+        let names = Set(added.map(\.element.listKey) + mapped.values)
         var found: [Column: Set<String>] = [:]
         for column in Column.allCases {
             var own = names.intersection(column.headings)
@@ -77,7 +79,7 @@ struct PortRowColumns {
     /// Finds the columns and marks them as used. Returns `nil` if there are none.
     init?(_ places: inout ColumnPlaces, _ records: [CSVRecord], _ mapping: ColumnMapping) throws(FieldError) {
         (self.places, self.mapping) = (places, mapping)
-        let headings = Self.headings(among: places.header.columns, mapping)
+        let headings = Self.headings(in: places.header, mapping)
         for column in Column.allCases {
             guard let names = headings[column] else { continue }
             columns[column] =

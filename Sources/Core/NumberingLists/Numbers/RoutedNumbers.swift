@@ -31,11 +31,7 @@ public struct RoutedNumbers: Sendable {
     package init(_ text: String, limit: Int, mapping: ColumnMapping = ColumnMapping()) throws(NumberTexts.Problem) {
         var rows: [NumberTexts.TableRow] = []
         var sentence: String?
-        var forNumbers = mapping.keeping(NumberColumns.targets)
-        if forNumbers.namesPositions, !forNumbers.choosesColumns, !ListLength.exceeds(limit, text) {
-            // Positions bypass the header row, which may say that the rows are ranges.
-            forNumbers = forNumbers.naming(NumberGrid(text).headings)
-        }
+        let forNumbers = mapping.keeping(NumberColumns.targets)
         texts = try NumberTexts.read(text, limit: limit, mapping: forNumbers, doubt: { sentence = $0 }) {
             rows.append($0)
         }
@@ -48,7 +44,7 @@ public struct RoutedNumbers: Sendable {
         }
         var columns: RoutingColumns
         do throws(FieldError) {
-            columns = try RoutingColumns(first, width: rows.map(\.record.fields.count).max() ?? 0, mapping)
+            columns = try RoutingColumns(first.list, mapping)
         } catch {
             throw .invalid(error, line: nil)
         }
@@ -130,21 +126,15 @@ struct RoutingColumns {
     var places: ColumnPlaces
     private let numberPlaces: Set<Int>
 
-    /// `row` is any row of the table, and `width` is the most cells that a row has.
-    init(_ row: NumberTexts.TableRow, width: Int, _ mapping: ColumnMapping) throws(FieldError) {
+    init(_ list: NumberColumnList, _ mapping: ColumnMapping) throws(FieldError) {
         reader = mapping.reader
-        numberPlaces = Set((row.list.numberColumns?.targets ?? [:]).keys)
-        for (place, heading) in row.headings.enumerated() where numberPlaces.contains(place) {
+        numberPlaces = Set((list.numberColumns?.targets ?? [:]).keys)
+        for (place, heading) in list.places.header.written.enumerated() where numberPlaces.contains(place) {
             let isLRN = ColumnPlaces.plainName(heading).hasAny(of: Array(NumberList.names(.routingNumber)))
             if isLRN { throw Self.notNumbers(heading) }
         }
-        let names = (0..<min(max(width, row.headings.count), TableReader.maximumColumns)).map { place -> String in
-            let position = "\(place + 1)"
-            let heading = place < row.headings.count ? row.headings[place] : ""
-            return heading.isEmpty || (mapping.namesPositions && mapping.columns[position] != nil) ? position : heading
-        }
         places = try ColumnPlaces(
-            CSVHeader(names),
+            list.places.header,
             mapping: mapping,
             targets: NumberColumns.targets + Self.targets + PortRowColumns.targets(mapping)
         )

@@ -43,11 +43,10 @@ package struct NumberFile {
         }
     }
 
-    /// Returns `nil` if the file has no header row that names a column of numbers.
+    /// Returns `nil` if neither a heading nor the user says which column has the numbers.
     private static func table(at path: String, mapping: ColumnMapping) throws(FileProblem) -> TableFile<
         NumberColumnList
     >? {
-        guard !mapping.namesPositions else { return nil }
         do {
             return try TableFile(path: path, mapping: mapping, isList: NumberTexts.isList)
         } catch {
