@@ -80,6 +80,26 @@ struct ColumnJudgeTests {
     ])
     func portThatMayGoWrong(column: String) throws { try Self.expect(.stops, column, .port(due: nil)) }
 
+    @Test(
+        "Neither a part of a word nor a word beside others explains a yes and a no",
+        arguments: [
+            "In Production", "Invoiced", "Service Type Active", "inproduction", "Operated", "Recalled", "Voice Active",
+            "Main Line Live", "Ported Out", "Trunk Provisioned",
+        ]
+    )
+    func partOfAWord(heading: String) throws {
+        try Self.expect(.stops, heading + "|Yes|No|Yes", .numberImport, .migration, .order)
+    }
+
+    @Test(arguments: ["Inactivated|2023-06-30|", "Circuit Status|W|D"])
+    func otherPartOfAWord(column: String) throws { try Self.expect(.stops, column, .numberImport, .migration) }
+
+    @Test(arguments: [
+        "Has Voicemail|Y|N", "hasvoicemail|Y|N", "CallRecording|on|off", "Toll-Free|Y|N", "Voice|Y|N",
+        "Plans|Gold|Basic|Gold", "tariffname|Gold|Basic|Gold", "activation_date|2019-01-01|", "smsstatus|on|off",
+    ])
+    func wholeWords(column: String) throws { try Self.expect(.loads, column, .numberImport, .migration, .order) }
+
     @Test func dueDateSettlesAPortDate() throws {
         try Self.expect(.loads, "Port Date|3/15/2027", .port(due: "2027-03-15T22:00-05:00"), .lookUp)
         try Self.expect(.stops, "Port Date|3/15/2027|3/22/2027", .port(due: "2027-03-15T22:00"))

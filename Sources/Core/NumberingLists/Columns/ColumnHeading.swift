@@ -5,25 +5,27 @@ import Numbering
 /// Cells raise a doubt under any heading. A known word only settles the doubt or words it better, so a word that is
 /// missing here costs a question.
 struct ColumnHeading: Sendable {
-    /// Words of up to four letters must stand alone. Longer ones can be a part of the heading.
-    enum Topic: String {
+    enum Topic: String, CaseIterable {
         case feature = """
-            emergency e911 sms mms messaging call cnam voice vm fax forward record roaming listed listing publish \
-            privacy tax taxable exempt autopay paperless payment paid marketing international dnd ported portable pool \
-            pooled pooling contaminated retained lock locked primary main tollfree
+            emergency e911 sms mms messaging call calling cnam voicemail vm fax forward forwarding forwarded record \
+            recording recorded roaming listed unlisted listing publish published unpublished privacy tax taxable exempt \
+            autopay paperless payment paid prepaid postpaid marketing international dnd ported portable pool pooled \
+            pooling contaminated retained lock locked
             """
         case attribute = """
-            plan tarif product produkt produit package bundle rate price preis prix precio amount betrag charge fee \
-            cost mrc nrc balance total currency quantity qty minutes data type typ tipo class category cycle term city \
-            town ort stadt ville ciudad county country region address street zip postal site location floor room \
-            building warehouse department dept description label note notes comment remark email mail language zone \
+            plan tarif tariff product produkt produit package bundle rate price preis prix precio amount betrag charge \
+            fee cost mrc nrc balance total currency quantity qty minutes data type typ tipo class category cycle term \
+            city town ort stadt ville ciudad county country region address street zip postal site location floor room \
+            building warehouse department dept description label note comment remark email mail language zone timezone \
             device model trunk switch lata ext extension rep agent sales invoice order destination friendly display \
-            segment
+            segment context voice primary main tollfree
             """
         case ordinaryDay = """
-            start begin activat install creat updated modified changed bill billed billing invoice paid payment last \
-            next birth dob since from ported order signed signup loa authoriz purchase renew assigned allocat period \
-            inservice connected opened added contract promo alta inicio début seit
+            start started starting begin beginn activation activated install installed installation create created \
+            creation updated modified changed bill billed billing invoice invoiced paid payment last next birth birthday \
+            dob since from ported order ordered signed signup loa authorized authorization purchase purchased renew \
+            renewed renewal assigned allocated allocation period inservice connected opened added contract promo alta \
+            inicio début seit
             """
         case disconnection = """
             disconn disco disc terminat cancel cease deactiv churn portout portedout withdraw revoked kündig kuendig \
@@ -32,15 +34,30 @@ struct ColumnHeading: Sendable {
         case end =
             "end ended enddate termdate endedat stop stopped stopdate closed until thru to expir release ende bis fin hasta"
         case portDay = "port porting portdate portier portab portage foc focdate due duedate ddd cutover desired"
-        case otherDeadline = "bill billing invoice payment renew contract promo expir vertrag contrat"
+        case otherDeadline = """
+            bill billing invoice payment renew renewal contract promo promotion expire expiry expiration vertrag \
+            vertragsende contrat contrato
+            """
         case customer = """
-            customer cust custno custid client account acct ban company business organi subscriber tenant owner \
+            customer cust custno custid client account acct ban company business organi organization subscriber tenant owner \
             enduser surname lastname kunde firma konto société abonn empresa cuenta titular klant klient
             """
         case carrier =
             "carrier operator provider spid ocn holder licensee assignee transferred betreiber opérateur operador"
         case contact = "contact fax kontakt"
+        /// Words that change nothing about a topic.
+        case filler = "id name code no num number date day time at on is has enabled flag monthly center phone s"
+        /// The subjects of statuses that say nothing about the number itself.
+        case otherStatus = "emergency e911 sms messaging call callback cnam port porting address rc ratecenter"
+
+        fileprivate var words: Set<String> { Self.lists[self] ?? [] }
+
+        private static let lists: [Topic: Set<String>] =
+            Dictionary(uniqueKeysWithValues: allCases.map { ($0, Set(CellWords.list($0.rawValue))) })
     }
+
+    /// What a heading without spaces, such as `smsstatus`, can be made of.
+    private static let vocabulary: Set<String> = Set(Topic.allCases.flatMap(\.words)).union(["status", "state"])
 
     /// The heading, normalized.
     let name: String
@@ -48,14 +65,38 @@ struct ColumnHeading: Sendable {
 
     init(_ written: String) { (name, self.written) = (written.listKey, String(written.prefix(200))) }
 
+    /// The words in lowercase. A capital after a small letter starts one too, as in `LineUri`.
+    var words: [String] {
+        let spaced: String = zip(" " + written, written).map { $0.isLowercase && $1.isUppercase ? " \($1)" : "\($1)" }
+            .joined()
+        return spaced.lowercased().split { !$0.isLetter && !$0.isNumber }.map(String.init)
+    }
+
+    /// Whether the heading hints at a topic, if only with a part of a word. That can raise a doubt, but not settle one.
     func isAbout(_ topics: Topic...) -> Bool {
-        let words = written.lowercased().split { !$0.isLetter && !$0.isNumber }.map(String.init)
-        let hints = topics.flatMap { CellWords.list($0.rawValue) }
+        let hints: [String] = topics.flatMap(\.words)
         return words.contains(where: hints.contains) || name.hasAny(of: hints.filter { $0.count > 4 })
     }
 
+    /// Whether the heading has a whole word of a topic. `Invoiced` doesn't have `voice`, but `hasvoicemail` has `voicemail`.
+    func names(_ topics: Topic...) -> Bool {
+        (words + [name]).flatMap { $0.parts(among: Self.vocabulary) ?? [] }.contains { word in
+            topics.contains { $0.words.contains(word) }
+        }
+    }
+
+    /// Whether the heading says what divides a column's cells, so that they need not be a status. A yes or no answers the
+    /// whole heading, as in `Service Type Active`, so every word must be harmless.
+    func explains(_ cells: ColumnCells, as topics: Set<Topic>) -> Bool {
+        guard topics.contains(where: { names($0) }) else { return false }
+        return !cells.isSwitch || name.parts(among: Set(topics.union([.filler]).flatMap(\.words))) != nil
+    }
+
+    /// Whether the column is about a feature of a line. `Ported Out` is not.
+    var namesFeature: Bool { names(.feature) && !isAbout(.disconnection) }
+
     var namesCustomer: Bool {
-        if (name == "name" || isAbout(.customer)) && !isAbout(.attribute, .feature) && !suggestsStatus { return true }
+        if (name == "name" || isAbout(.customer)) && !names(.attribute, .feature) && !suggestsStatus { return true }
         return ["customer", "customername", "account", "accountno", "accountnumber", "accountname"].contains {
             NearestName.isTypo(name, of: $0)
         }
@@ -129,8 +170,6 @@ struct ColumnHeading: Sendable {
             "status", "state", "stat", "usage", "use", "used", "disposition", "lifecycle", "active", "assigned",
             "assignment", "available", "availability", "inservice", "spare", "enabled",
         ]
-        // The state of an address, and the status of a feature, say nothing about the number itself.
-        let others = ["emergency", "e911", "sms", "messaging", "call", "cnam", "port", "address", "rc", "ratecenter"]
-        return (words.contains(where: name.hasSuffix) || name.hasPrefix("status")) && !name.hasAny(of: others)
+        return (words.contains(where: name.hasSuffix) || name.hasPrefix("status")) && !names(.otherStatus)
     }
 }

@@ -8,7 +8,7 @@ extension ColumnJudge {
     /// Another holder for only some blocks, as after a transfer.
     func secondHolder(_ column: Column) -> ColumnDoubt? {
         let (cells, heading) = (column.cells, column.heading)
-        let isNamed = cells.hasNames && !heading.isAbout(.attribute) || heading.isAbout(.carrier) && cells.days.isEmpty
+        let isNamed = cells.hasNames && !heading.names(.attribute) || heading.isAbout(.carrier) && cells.days.isEmpty
         guard column.blocks.differsFromHolder || isNamed && cells.blanks >= cells.filled else { return nil }
         return doubt(column, "may name another holder for some blocks", remedy: remedy(mappingTo: "ocn"))
     }

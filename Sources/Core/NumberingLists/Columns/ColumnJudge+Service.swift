@@ -35,10 +35,10 @@ extension ColumnJudge {
     /// A column that divides the rows as a status would, in words that we may not know.
     func hiddenStatus(_ column: Column) -> ColumnDoubt? {
         let (cells, heading) = (column.live, column.heading)
-        guard !hasStatus, !heading.isAbout(.feature) else { return nil }
+        guard !hasStatus, !heading.namesFeature else { return nil }
         let isDivided =
             (cells.isSwitch || cells.isCoded) && !cells.values.allSatisfy(CellWords.isInService)
-        return hasOutages(cells) || isDivided && !heading.isAbout(.attribute, .carrier)
+        return hasOutages(cells) || isDivided && !heading.explains(cells, as: [.attribute, .carrier])
             ? status(column) : nil
     }
 
@@ -47,8 +47,8 @@ extension ColumnJudge {
         guard !fields.contains(DisconnectColumn.target), !(use == .blocks && hasStatus) else { return nil }
         let days = cells.days.joined()
         let isPast = { (day: Timestamp) in mapping.now.map { day <= $0 } ?? true }
-        let isDisconnection = heading.isAbout(.disconnection) && !heading.isAbout(.attribute)
-        let isOrdinary = heading.isAbout(.ordinaryDay)
+        let isDisconnection = heading.isAbout(.disconnection) && !heading.names(.attribute)
+        let isOrdinary = heading.names(.ordinaryDay)
         if days.isEmpty {
             // The dates may be in a format that we don't know.
             guard isDisconnection,

@@ -69,7 +69,7 @@ struct ColumnJudge: Sendable {
         if NumberList.columnNames.contains(heading.name) || RoutingColumns.reads(heading.name) { return true }
         // In a list, a bare `Number` can be anything.
         if use.isList { return own.name != "number" && NumberHeading.isUnrelated(heading.name) }
-        return NumberHeading.isUnrelated(heading.name) || heading.isAbout(.contact)
+        return NumberHeading.isUnrelated(heading.name) || heading.names(.contact)
             || heading.name == "btn" && !own.isAnyPhone
     }
 
@@ -85,10 +85,10 @@ struct ColumnJudge: Sendable {
     /// A column such as `Port?` or `Action`, which may say that only some rows of a list are meant.
     private func selection(_ column: Column) -> ColumnDoubt? {
         let (cells, heading) = (column.cells, column.heading)
-        guard cells.isMixed, !RoutingColumns.reads(heading.name), !heading.isAbout(.feature),
+        guard cells.isMixed, !RoutingColumns.reads(heading.name), !heading.namesFeature,
             hasOutages(cells)
                 || (cells.isSwitch || cells.isCoded && Int(heading.name) == nil)
-                    && !heading.isAbout(.attribute, .customer, .carrier)
+                    && !heading.explains(cells, as: [.attribute, .customer, .carrier])
         else { return nil }
         return doubt(
             column,
@@ -113,7 +113,7 @@ struct ColumnJudge: Sendable {
             read == [reference] && !mapping.columns.values.contains(reference.listKey)
             && !places.header.columns.contains { $0.listKey == reference.listKey }
         let isMissed = mapping.addsCustomers && (read.isEmpty || lacksNames)
-        let isPossible = isMissed && !heading.isAbout(.attribute, .feature, .carrier, .contact) && heading.status == nil
+        let isPossible = isMissed && !heading.names(.attribute, .feature, .carrier, .contact) && heading.status == nil
         let isLikely = heading.namesCustomer || isPossible && cells.hasNames
         guard !read.contains(field), isLikely || isPossible && cells.hasLabels && !cells.isCoded else { return nil }
         let remedy =
@@ -140,7 +140,7 @@ struct ColumnJudge: Sendable {
     private func accounts(_ column: Column) -> ColumnDoubt? {
         let (cells, heading) = (column.cells, column.heading)
         guard cells.words.count > 1, !RoutingColumns.reads(heading.name), Int(heading.name) == nil, cells.days.isEmpty,
-            heading.namesCustomer || cells.hasNames && !heading.isAbout(.attribute, .carrier, .contact)
+            heading.namesCustomer || cells.hasNames && !heading.names(.attribute, .carrier, .contact)
         else { return nil }
         let way =
             if case .portIn = use { "head it Account Number or Account Name" } else {
@@ -167,7 +167,7 @@ struct ColumnJudge: Sendable {
         default: return nil
         }
         let (heading, days) = (column.heading, column.cells.days)
-        let isNamed = heading.isAbout(.portDay) && !heading.isAbout(.feature, .attribute)
+        let isNamed = heading.isAbout(.portDay) && !heading.names(.feature, .attribute)
         let isAhead = days.joined().contains { day in mapping.now.map { day > $0 } ?? true }
         let dueDays = due.map(InventoryTime.possibleDays) ?? []
         if days.isEmpty {
@@ -175,7 +175,7 @@ struct ColumnJudge: Sendable {
         } else {
             guard isNamed || isAhead, !days.allSatisfy({ $0.contains(where: dueDays.contains) }) else { return nil }
         }
-        guard isNamed || !heading.isAbout(.otherDeadline) else { return nil }
+        guard isNamed || !heading.names(.otherDeadline) else { return nil }
         let remedy = way + ", or ignore the column"
         return doubt(column, "may say when the numbers are to port", remedy: remedy)
     }

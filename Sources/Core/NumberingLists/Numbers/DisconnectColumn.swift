@@ -27,7 +27,7 @@ struct DisconnectColumn: Sendable {
             return
                 (heading.isAbout(.disconnection)
                 || ["enddate", "termdate", "serviceend", "serviceenddate"].contains(heading.name))
-                && !heading.isAbout(.otherDeadline)
+                && !heading.names(.otherDeadline)
         }.map(DisconnectColumn.init(at:))
     }
 

@@ -36,6 +36,22 @@ enum NumberHeading {
 }
 
 extension String {
+    /// Splits a text into known words, the longest first. Returns `nil` if anything else remains.
+    func parts(among words: Set<String>) -> [String]? {
+        let letters: [Character] = Array(prefix(61))
+        guard letters.count <= 60 else { return nil }
+        var rests: [Int: [String]] = [letters.count: []]
+        for start in letters.indices.reversed() {
+            for end in start + 1...letters.count {
+                guard let rest = rests[end], case let word = String(letters[start..<end]), words.contains(word) else {
+                    continue
+                }
+                rests[start] = [word] + rest
+            }
+        }
+        return rests[0]
+    }
+
     func hasAny(of parts: [String]) -> Bool {
         // No heading or status that means anything is longer.
         let start = unicodeScalars.prefix(200)
