@@ -42,13 +42,22 @@ package struct ListReader<List: NumberingList> {
         while var record = try rows.next() {
             if Self.repeats(list.places.header, record) { continue }
             list.complete(&record)
-            let numbers =
-                list.expanded(record).map { AnyCollection($0) } ?? blocks?.parts(of: record).map { AnyCollection($0) }
-            try admit(record, rangeSize: numbers?.count)
-            range = numbers?.makeIterator()
+            let parts: (count: Int, rows: AnyIterator<CSVRecord>)? = parts(of: record)
+            try admit(record, rangeSize: parts?.count)
+            range = parts?.rows
             return range?.next() ?? record
         }
         return nil
+    }
+
+    /// Returns a row for each number or block of a row that has several. The rows keep the line number.
+    private func parts(of record: CSVRecord) -> (count: Int, rows: AnyIterator<CSVRecord>)? {
+        if let parts = blocks?.parts(of: record) { return (parts.count, AnyIterator(parts.makeIterator())) }
+        guard let numbers = list.numberColumns, record.problem == nil, list.places.fits(record),
+            let ranges = numbers.ranges(in: record, list.places)
+        else { return nil }
+        let rows = ranges.joined().lazy.map { numbers.record(record, for: $0) }
+        return (ranges.reduce(0) { $0 + $1.count }, AnyIterator(rows.makeIterator()))
     }
 
     private mutating func admit(_ record: CSVRecord, rangeSize: Int?) throws(ListProblem) {

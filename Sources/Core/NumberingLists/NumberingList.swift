@@ -108,7 +108,9 @@ extension NumberingList {
         NumberCells(
             place: mapping.numberPlace,
             isRagged: Self.self == NumberColumnList.self,
-            isNumber: { NumberTexts.isNumber($0) || NumberTexts.hasTrunkPrefix($0) },
+            isNumber: {
+                NumberTexts.isNumber($0) || NumberTexts.hasTrunkPrefix($0) || NumberTexts.several(in: $0) != nil
+            },
             isWords: CellWords.isWords
         )
     }

@@ -23,7 +23,9 @@ extension ColumnJudge {
     func states(_ column: Column) -> ColumnDoubt? {
         let (cells, heading) = (column.cells, column.heading)
         guard !hasStatus || heading.name == StatusColumn.ownName else { return nil }
-        let hasStates = cells.share { state($0) != nil } >= 0.5
+        let hasStates: Bool =
+            cells.share { state($0) != nil } >= 0.5
+            && (heading.suggestsStatus || !cells.values.allSatisfy(isOrdinaryWord))
         guard use == .migration else {
             return hasStates && cells.values.contains { state($0)?.isAssigned == false }
                 ? status(column) : nil
@@ -78,6 +80,12 @@ extension ColumnJudge {
         var doubt = doubt(column, finding, remedy: remedy(mappingTo: StatusColumn.ownName) + advice)
         doubt.isAboutStatus = use != .blocks
         return doubt
+    }
+
+    /// Whether a cell is no state, or one such as `internal` or `admin` that as often is a PBX's context or a user's role.
+    private func isOrdinaryWord(_ cell: String) -> Bool {
+        mapping.state(for: cell) == nil
+            && (state(cell) == nil || ["internal", "admin", "official"].contains(cell.listKey))
     }
 
     private func state(_ cell: String) -> InventoryState? { InventoryState(mapping.state(for: cell) ?? cell) }

@@ -1,3 +1,4 @@
+import Algorithms
 import Numbering
 
 /// A cell that may have a number in the notation of a switch: a URI, an Asterisk pattern or a regular expression.
@@ -24,11 +25,14 @@ enum DialPlanText: Equatable {
             self = .catchAll
         } else if let uri = Self.uri(lower[...]) {
             // The number parser knows `tel:` and all that people write after it, but it refuses an extension.
-            self = uri.isTel ? .plain(uri.hasParameters ? String(uri.user) : text) : Self.read(uri.user, of: text)
+            self =
+                uri.isTel
+                ? .plain(uri.hasParameters ? String(uri.user) : Self.withoutExtension(text))
+                : Self.read(uri.user, of: text)
         } else if lower.hasPrefix("_") || lower.hasPrefix("*") || lower.contains(where: "^$\\?".contains) {
             self = Self.read(lower[...], of: text)
         } else {
-            self = Self.isBarePattern(lower) ? Self.kind(ofPattern: lower[...]) : .plain(text)
+            self = Self.isBarePattern(lower) ? Self.kind(ofPattern: lower[...]) : .plain(Self.withoutExtension(text))
         }
     }
 
@@ -44,6 +48,18 @@ enum DialPlanText: Equatable {
             }
             return text
         }
+    }
+
+    /// Removes an extension that is marked as one, as in `ext. 12`, `x12` or `#12`. After a bare comma or semicolon, the
+    /// digits could as well be the end of a second number.
+    private static func withoutExtension(_ text: String) -> String {
+        do throws(PhoneNumberError) { _ = try NumberText(text, in: nil) } catch {
+            guard case .hasExtension = error else { return text }
+            let head: Substring = text.trimmingSuffix { !$0.isNumber }.trimmingSuffix(while: \.isNumber)
+            let number: Substring = head.trimmingSuffix { !$0.isNumber }
+            if head[number.endIndex...].contains(where: { $0.isLetter || $0 == "#" }) { return String(number) }
+        }
+        return text
     }
 
     /// Whether a byte is a digit, a space or one of `()+,-.`.

@@ -183,7 +183,7 @@ public struct InventoryList: MappableList {
     package func entry(_ record: CSVRecord) throws(FieldError) -> Entry? {
         if isNPAC { return try npacEntry(record) }
         // NPAC uses download reason 1 for a number that is no longer ported.
-        guard word(.downloadReason, record) != "1", !numbers.isTotal(record) else { return nil }
+        guard word(.downloadReason, record) != "1", !numbers.hasNoNumber(record, places) else { return nil }
         guard case .held(let state, let isPortedIn) = try state(record) else { return nil }
         let isPorted = try isPorted(record)
         let number = try numbers.text(in: record, places)

@@ -39,11 +39,10 @@ public struct NumberColumnList: NumberingList {
     }
 
     package func entry(_ record: CSVRecord) throws(FieldError) -> String? {
-        guard !numbers.isTotal(record) else { return nil }
+        guard !numbers.hasNoNumber(record, places) else { return nil }
         let written = numbers.written(in: record, places)
         guard case .plain = written else { return try written.entry(for: places.text(numbers.first, record)) }
-        let text = try numbers.text(in: record, places)
-        return text.isEmpty ? nil : text
+        return try numbers.text(in: record, places)
     }
 
     /// Returns the text of a row's number, or `nil` if the cell is empty. A malformed row is returned whole, so that it

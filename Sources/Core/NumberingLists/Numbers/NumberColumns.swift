@@ -1,3 +1,4 @@
+import Algorithms
 import Formats
 import Numbering
 
@@ -96,15 +97,31 @@ public struct NumberColumns: Hashable, Sendable {
         return text.isEmpty ? nil : text
     }
 
-    /// Whether a row is one of a report's sums, and not about a number.
-    func isTotal(_ record: CSVRecord) -> Bool {
+    /// Whether a row is about no number: it is one of a report's sums, or a user who has none.
+    func hasNoNumber(_ record: CSVRecord, _ places: ColumnPlaces) -> Bool {
         let cell = record.fields[first].utf8
         if cell.count >= 10, cell.first ?? 0 <= 0x39 { return false }
+        if CustomerColumns.filled(places.text(first, record)) == nil, places.text(last, record).isEmpty { return true }
         return cell.count { (0x30...0x39).contains($0) } < 6 && record.fields.contains(where: CellWords.isTotal)
     }
 
+    /// Returns the numbers of a row that has a valid range, or several numbers and ranges in one cell.
+    func ranges(in record: CSVRecord, _ places: ColumnPlaces) -> [NumberRange]? {
+        guard let pieces = NumberTexts.several(in: record.fields[first]) else {
+            return (try? range(in: record, places)).map { [$0] }
+        }
+        guard !isRange else { return nil }
+        let ranges: [NumberRange] = pieces.compactMap { piece in
+            var part: CSVRecord = record
+            part.fields[first] = piece
+            guard case .plain(let text) = written(in: part, places) else { return nil }
+            return try? NumberRange(text) ?? NumberRange(first: text, count: 1)
+        }
+        return ranges.count == pieces.count ? Array(ranges.uniqued()) : nil
+    }
+
     /// Returns the range that a row describes, or `nil` if its number column holds a single number.
-    func range(in record: CSVRecord, _ places: ColumnPlaces) throws(FieldError) -> NumberRange? {
+    private func range(in record: CSVRecord, _ places: ColumnPlaces) throws(FieldError) -> NumberRange? {
         guard case .plain(let text) = written(in: record, places) else { return nil }
         try checkDoubtfulCells(record, places)
         let (lastText, countText) = (places.word(last, record), places.word(count, record))
@@ -170,16 +187,5 @@ public struct NumberColumns: Hashable, Sendable {
             guard let size = Int(places.word(place, record)), size > 1 else { continue }
             if (try? NumberRange(places.text(first, record))) == nil { throw places.problem(place, record, rule()) }
         }
-    }
-}
-
-extension NumberingList {
-    /// Returns one row for each number if a row describes a valid range, and otherwise `nil`. The rows keep the line
-    /// number.
-    package func expanded(_ record: CSVRecord) -> LazyMapCollection<NumberRange, CSVRecord>? {
-        guard let numberColumns, record.problem == nil, places.fits(record),
-            let range = try? numberColumns.range(in: record, places)
-        else { return nil }
-        return range.lazy.map { numberColumns.record(record, for: $0) }
     }
 }

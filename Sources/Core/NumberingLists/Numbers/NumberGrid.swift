@@ -42,7 +42,9 @@ public struct NumberGrid: Sendable {
         var (counts, examples): ([Int: Int], [Int: String]) = ([:], [:])
         var (widths, hasWords, numberRows, mostInRow): (Set<Int>, Bool, Int, Int) = ([], false, 0, 0)
         for row in rows where !isNarrow && !Reading.isAbandoned {
-            let places = row.fields.indices.filter { isNumber(row.fields[$0]) }
+            let places = row.fields.indices.filter {
+                isNumber(row.fields[$0]) || NumberTexts.several(in: row.fields[$0]) != nil
+            }
             guard !places.isEmpty else { continue }
             for place in places {
                 counts[place, default: 0] += 1

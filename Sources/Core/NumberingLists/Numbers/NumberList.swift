@@ -115,7 +115,7 @@ public struct NumberList: MappableList {
     }
 
     package func entry(_ record: CSVRecord) throws(FieldError) -> Entry? {
-        guard !numbers.isTotal(record) else { return nil }
+        guard !numbers.hasNoNumber(record, places) else { return nil }
         let state = try state(record)
         if case .notHeld? = state { return nil }
         var values: [Value] = []
@@ -123,9 +123,6 @@ public struct NumberList: MappableList {
         for (field, column) in zip(fields, columns) {
             let text =
                 field == .number ? try numbers.text(in: record, places) : try places.text(of: field, column, record)
-            guard field != .number || !text.isEmpty else {
-                throw places.problem(column, record, "must be a telephone number")
-            }
             values.append(Value(field: field, text: field == .state ? state?.name ?? "" : text))
         }
         return Entry(

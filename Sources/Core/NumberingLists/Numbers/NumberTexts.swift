@@ -185,10 +185,22 @@ public enum NumberTexts {
                 .map { String($0.filter { $0 != "\"" }.drop(while: \.isWhitespace)) }
 
             let words = pieces.flatMap(wholeNumbers)
-            // The semicolon of `tel:+12125550123;ext=123` starts no entry.
-            let cells = joiningRanges(words.filter { !$0.isEmpty && !$0.hasPrefix("ext=") })
+            let cells = joiningRanges(words.filter { !$0.isEmpty && !isExtension($0) })
             return cells.isEmpty ? nil : (index + 1, cells, line.contains("\t"), words.count > pieces.count)
         }
+    }
+
+    /// Whether a piece is the end of `tel:+12125550123;ext=123` or of `212-555-0123, ext. 123`.
+    private static func isExtension(_ piece: String) -> Bool {
+        piece.prefix(3).lowercased() == "ext" && (1..<7).contains(piece.count(where: \.isNumber))
+            || piece.hasPrefix("ext=")
+    }
+
+    /// Returns the numbers and ranges in a cell that has several whole ones and nothing else.
+    static func several(in cell: String) -> [String]? {
+        guard cell.utf8.count > 16 else { return nil }
+        let pieces: [String] = rows(of: String(cell.map { "/&".contains($0) ? ";" : $0 })).flatMap(\.cells)
+        return pieces.count > 1 && pieces.allSatisfy { isNumber($0) || hasTrunkPrefix($0) } ? pieces : nil
     }
 
     /// Splits a cell at its spaces if every word has too many digits to be a part of a number.
