@@ -11,6 +11,8 @@ public struct ColumnPlaces: Hashable, Sendable {
     private var lineTypes: [String: String] = [:]
     private var unread: Set<Int> = []
     private var used: Set<Int> = []
+    /// The used columns that another field can still take.
+    private var shared: Set<Int> = []
     /// The index of the last used column, or -1 if none is used.
     private var last = -1
     /// Whether the list is Kazoo's. Its words are ambiguous elsewhere: `Ported In` is often a date.
@@ -107,7 +109,7 @@ public struct ColumnPlaces: Hashable, Sendable {
     /// mapped takes precedence over columns that match by name.
     func find(_ candidates: Set<String>) -> [Int] {
         let places = names.indices.filter {
-            candidates.contains(names[$0]) && !used.contains($0) && !unread.contains($0)
+            candidates.contains(names[$0]) && (!used.contains($0) || shared.contains($0)) && !unread.contains($0)
         }
         return places.contains(where: mapped.contains) ? places.filter(mapped.contains) : places
     }
@@ -116,6 +118,12 @@ public struct ColumnPlaces: Hashable, Sendable {
         used.insert(place)
         last = max(last, place)
         return place
+    }
+
+    /// Marks a column as used, but leaves it to a custom field of its name too. A short row may lack it.
+    mutating func share(_ place: Int) {
+        used.insert(place)
+        shared.insert(place)
     }
 
     func isMapped(_ place: Int) -> Bool { mapped.contains(place) }

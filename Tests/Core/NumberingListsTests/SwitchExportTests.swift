@@ -133,7 +133,6 @@ struct SwitchExportTests {
     func lookalikes() throws {
         #expect(try Self.listed("DID,Destination Type\n2385550100,Outbound") == ["12385550100"])
         #expect(throws: NumberTexts.Problem.self) { try Self.listed("2385550100\n_+33 1 23 45 67 89") }
-        #expect(try Self.imported("cc,ac,sn\nGB,20,79460000") == ["invalid"])
         #expect(throws: ListProblem.self) { try Self.imported("Circuit,Billed Number\n2385550100,2385550777") }
     }
 
@@ -147,7 +146,10 @@ struct SwitchExportTests {
 
     @Test("A country code in a column of its own is not dropped")
     func countryCode() throws {
-        for file in ["cc,ac,sn\n44,20,79460000", "destination_prefix,destination_number\n44,2079460000"] {
+        for file in [
+            "cc,ac,sn\n44,20,79460000", "cc,ac,sn\nGB,20,79460000",
+            "destination_prefix,destination_number\n44,2079460000",
+        ] {
             #expect(try Self.imported(file) == ["442079460000"])
         }
     }

@@ -39,7 +39,7 @@ enum CellWords {
 
     static func list(_ words: String) -> [String] { words.split(separator: " ").map(String.init) }
 
-    private static func set(_ words: String) -> Set<String> { Set(list(words)) }
+    static func set(_ words: String) -> Set<String> { Set(list(words)) }
 
     /// Reads a yes, a no or a check mark.
     static func answer(_ cell: String) -> Bool? {

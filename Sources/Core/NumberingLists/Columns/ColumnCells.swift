@@ -9,7 +9,10 @@ struct ColumnCells: Sendable {
     private(set) var values: [String] = []
     private(set) var blanks: Int = 0
     private(set) var filled: Int = 0
-    private var counts: [String: Int] = [:]
+    private var indices: [String: Int] = [:]
+    private var counts: [Int] = []
+    /// For each value, a number without a country code that stands beside it.
+    private(set) var numbers: [String?] = []
 
     init() {}
 
@@ -23,24 +26,27 @@ struct ColumnCells: Sendable {
     /// Whether the rows differ, if only in that some are blank.
     var isMixed: Bool { words.count + min(blanks, 1) > 1 }
 
-    mutating func add(_ cell: String) {
+    mutating func add(_ cell: String, beside number: String? = nil) {
         guard !cell.isEmpty else {
             blanks += 1
             return
         }
         filled += 1
         let value = cell.utf8.count > 200 ? String(cell.unicodeScalars.prefix(200)) : cell
-        if let index = counts.index(forKey: value) {
-            counts.values[index] += 1
+        if let index = indices[value] {
+            counts[index] += 1
+            if numbers[index] == nil { numbers[index] = number }
         } else if !isFull {
-            counts[value] = 1
+            indices[value] = values.count
             values.append(value)
+            counts.append(1)
+            numbers.append(number)
         }
     }
 
     /// The fraction of the filled cells that pass a test.
     func share(_ test: (String) -> Bool) -> Double {
-        Double(counts.reduce(0) { $0 + (test($1.key) ? $1.value : 0) }) / Double(max(counts.values.reduce(0, +), 1))
+        Double(zip(values, counts).reduce(0) { $0 + (test($1.0) ? $1.1 : 0) }) / Double(max(counts.reduce(0, +), 1))
     }
 
     func isMostly(_ test: (String) -> Bool) -> Bool { share(test) > 0.5 }

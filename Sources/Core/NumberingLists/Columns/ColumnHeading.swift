@@ -45,6 +45,9 @@ struct ColumnHeading: Sendable {
         case carrier =
             "carrier operator provider spid ocn holder licensee assignee transferred betreiber opérateur operador"
         case contact = "contact fax kontakt"
+        case country = "country countries ctry land pays país pais paese nation kraj страна"
+        case code = "cc iso prefix code intl vorwahl indicatif indicativo prefijo prefisso ddi"
+        case notCountry = "state st province language lang locale sprache langue idioma department dept"
         /// Words that change nothing about a topic.
         case filler = "id name code no num number date day time at on is has enabled flag monthly center phone s"
         /// The subjects of statuses that say nothing about the number itself.
@@ -100,6 +103,12 @@ struct ColumnHeading: Sendable {
         return ["customer", "customername", "account", "accountno", "accountnumber", "accountname"].contains {
             NearestName.isTypo(name, of: $0)
         }
+    }
+
+    /// Whether the column seems to be the first line of a postal address.
+    var isStreet: Bool {
+        name.hasAny(of: ["street", "straße", "strasse", "address1", "addressline"])
+            || ["address", "billingaddress", "adresse", "dirección"].contains(name)
     }
 
     /// Whether a billing file could as well have a contact's number under this heading.

@@ -29,7 +29,7 @@ struct ColumnJudge: Sendable {
             case .order: [otherNumbers, selection]
             case .port, .portIn: [otherNumbers, portDate, selection, accounts]
             }
-        return tests.lazy.compactMap { $0(column) }.first
+        return country(column) ?? tests.lazy.compactMap { $0(column) }.first
     }
 
     func doubt(_ column: Column, _ finding: String, remedy: String) -> ColumnDoubt {

@@ -97,7 +97,8 @@ public struct ColumnSurvey: Sendable {
     package mutating func add(_ record: CSVRecord) throws(FieldError) {
         // The numbers of a range share a row.
         guard record.problem == nil || numbers == nil, record.line != previousLine else { return }
-        let digits = numbers.map { Self.lastDigits($0.writtenText(in: record, places) ?? "") } ?? []
+        let text: String = numbers?.writtenText(in: record, places) ?? ""
+        let (digits, national) = (Self.lastDigits(text), numbers?.lacksCountry(text) == true ? text : nil)
         let hasNumber = numbers == nil || digits.count >= 4
         groups?.add(record, hasNumber: hasNumber, places)
         if numbers != nil, !judge.use.isList, !judge.fields.contains(StatusColumn.ownName) {
@@ -114,7 +115,7 @@ public struct ColumnSurvey: Sendable {
             let cell = places.wordIfPresent(columns[index].place, record)
             if let block { columns[index].blocks.add(cell, of: block) }
             if columns[index].cells.isFull || digits.isEmpty || cell.utf8.count < 8 || Self.lastDigits(cell) != digits {
-                columns[index].cells.add(cell)
+                columns[index].cells.add(cell, beside: national)
             }
             if isLive { columns[index].live.add(cell) }
         }

@@ -27,7 +27,7 @@ package struct CustomColumns: Hashable, Sendable {
         // These columns are read as the private reference, and must stay private.
         let spare = field.handling.privacy == .private ? InventoryList.referenceNames[1] : []
         let others =
-            TagEdit.allCases.map(\.rawValue.listKey) + NumberColumns.targets + [
+            TagEdit.allCases.map(\.rawValue.listKey) + NumberColumns.targets.filter { $0 != CountryColumns.target } + [
                 "custom", "port", "latitude", "longitude", "locationunresolved", "customername", "reason",
                 ColumnMapping.ignore,
             ]

@@ -139,7 +139,7 @@ public struct InventoryList: MappableList {
 
     package init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
         var places = try ColumnPlaces(header, mapping: mapping, targets: Self.targets)
-        guard let numbers = try NumberColumns(&places) else { throw NumberColumnList.noColumn }
+        guard let numbers = try NumberColumns(&places, mapping) else { throw NumberColumnList.noColumn }
         self.numbers = numbers
         custom = try CustomColumns(&places, mapping)
         self.mapping = mapping

@@ -21,7 +21,7 @@ public struct NumberColumnList: NumberingList {
 
     package init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
         var places = try ColumnPlaces(header, mapping: mapping, targets: NumberColumns.targets)
-        guard let numbers = try NumberColumns(&places) else { throw Self.noColumn }
+        guard let numbers = try NumberColumns(&places, mapping) else { throw Self.noColumn }
         (self.numbers, self.places) = (numbers, places)
         survey = ColumnSurvey(mapping.listUse, places, mapping, numbers: numbers)
     }

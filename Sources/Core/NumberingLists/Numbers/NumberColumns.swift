@@ -9,6 +9,7 @@ public struct NumberColumns: Hashable, Sendable {
     private let last: Int?
     private let count: Int?
     private var parts: NumberParts?
+    private var country: CountryColumns?
     /// The column in which FusionPBX says whether a route is inbound or outbound.
     private var direction: Int?
     /// Columns such as `To` and `Quantity` next to a plain number column. They may or may not describe a range.
@@ -41,7 +42,7 @@ public struct NumberColumns: Hashable, Sendable {
     }
 
     /// Finds the columns and marks them as used. Returns `nil` if the table has no number column.
-    init?(_ places: inout ColumnPlaces) throws(FieldError) {
+    init?(_ places: inout ColumnPlaces, _ mapping: ColumnMapping) throws(FieldError) {
         let (lasts, counts) = (places.find(Self.lastNames), places.find(Self.countNames))
         let isFirstMapped = places.find(Self.firstNames).contains(where: places.isMapped)
         var number = isFirstMapped ? nil : try places.take(NumberList.names(.number))
@@ -50,6 +51,7 @@ public struct NumberColumns: Hashable, Sendable {
             last = try places.take(Self.lastNames)
             count = try places.take(Self.countNames)
             (doubtfulLast, doubtfulCount) = ([], [])
+            country = CountryColumns(&places, names: [], mapping)
             return
         }
         if number == nil { number = try places.take(Self.listNames) }
@@ -64,29 +66,39 @@ public struct NumberColumns: Hashable, Sendable {
         last = lasts.contains(where: places.isMapped) ? try places.take(Self.lastNames) : nil
         count = counts.contains(where: places.isMapped) ? try places.take(Self.countNames) : nil
         (doubtfulLast, doubtfulCount) = (last == nil ? lasts : [], count == nil ? counts : [])
+        country = CountryColumns(&places, names: parts?.countryNames ?? [], mapping)
     }
 
     /// The names that columns can be mapped to.
-    static let targets = ["number", "from", "to", "count"]
+    static let targets = ["number", "from", "to", "count", CountryColumns.target]
 
     var isRange: Bool { last != nil || count != nil }
 
     /// The name of the field that each column is read as.
     var targets: [Int: String] {
-        var targets = [first: isRange ? "from" : "number"]
+        var targets: [Int: String] = country?.targets ?? [:]
+        targets[first] = isRange ? "from" : "number"
         for place in parts?.places ?? [] { targets[place] = NumberParts.target }
         if let last { targets[last] = "to" }
         if let count { targets[count] = "count" }
         return targets
     }
 
-    /// Returns a row's number with all its parts, and without the notation of a switch.
+    /// Returns a row's number with its area code, and without the notation of a switch.
     func written(in record: CSVRecord, _ places: ColumnPlaces) -> DialPlanText {
         // The number of an outbound route is somebody else's.
         if let direction, places.wordIfPresent(direction, record).lowercased() == "outbound" { return .catchAll }
         let written = DialPlanText(places.text(first, record))
         guard let parts, case .plain(let text) = written else { return written }
-        return .plain(parts.whole(text, in: record, places))
+        return .plain(parts.whole(text, code: (try? country?.country(in: record, places))?.code, in: record, places))
+    }
+
+    /// Whether a row's number is read as the home country's, because nothing in the row says otherwise.
+    func lacksCountry(_ text: String) -> Bool { country == nil && !CountryColumns.hasOwnCode(text) }
+
+    /// Adds the row's country code to its number.
+    func international(_ text: String, in record: CSVRecord, _ places: ColumnPlaces) throws(FieldError) -> String {
+        try country?.number(text, in: record, places) ?? text
     }
 
     /// The text of a row's number, even if the row is short or another cell is wrong.
@@ -158,7 +170,7 @@ public struct NumberColumns: Hashable, Sendable {
             throw places.problem(first, record, "must be a single number here, not a range")
         }
         switch written(in: record, places) {
-        case .plain(let text): return text
+        case .plain(let text): return try international(text, in: record, places)
         case .pattern: throw places.problem(first, record, DialPlanText.rule)
         case .catchAll:
             throw places.problem(first, record, "must be your own number, not a catch-all or outbound route")
@@ -169,7 +181,8 @@ public struct NumberColumns: Hashable, Sendable {
     func record(_ record: CSVRecord, for number: String) -> CSVRecord {
         var record = record
         record.fields[first] = number
-        for place in [last, count].compactMap(\.self) + doubtfulCount where place < record.fields.count {
+        for place in [last, count].compactMap(\.self) + doubtfulCount + (parts?.places ?? [])
+        where place < record.fields.count {
             record.fields[place] = ""
         }
         return record

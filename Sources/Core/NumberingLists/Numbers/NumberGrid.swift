@@ -41,6 +41,7 @@ public struct NumberGrid: Sendable {
         let isNarrow = table.reader.headingLine == nil && rows.allSatisfy { $0.fields.count == 1 }
         var (counts, examples): ([Int: Int], [Int: String]) = ([:], [:])
         var (widths, hasWords, numberRows, mostInRow): (Set<Int>, Bool, Int, Int) = ([], false, 0, 0)
+        var hasCountry: Bool = false
         for row in rows where !isNarrow && !Reading.isAbandoned {
             let places = row.fields.indices.filter {
                 isNumber(row.fields[$0]) || NumberTexts.several(in: row.fields[$0]) != nil
@@ -52,6 +53,11 @@ public struct NumberGrid: Sendable {
             }
             widths.insert(row.fields.count)
             hasWords = hasWords || row.fields.contains(where: CellWords.isWords)
+            // A plain list drops its words, and so it would drop a country.
+            hasCountry =
+                hasCountry
+                || places.count == 1
+                    && row.fields.contains { CellWords.isWords($0) && CountryName.callingCode(in: $0) != nil }
             (numberRows, mostInRow) = (numberRows + 1, max(mostInRow, places.count))
         }
         let (headings, names) = (header.written, header.columns.map(ColumnPlaces.plainName))
@@ -63,7 +69,8 @@ public struct NumberGrid: Sendable {
         let headed: Int = headings.indices.count { headings[$0] != "\($0 + 1)" }
         isTable =
             widths.max() ?? 0 > 1
-            && (headed >= widths.max() ?? 0 || (numberRows > 1 && hasWords && (widths.count == 1 || mostInRow > 1)))
+            && (headed >= widths.max() ?? 0 || hasCountry
+                || (numberRows > 1 && hasWords && (widths.count == 1 || mostInRow > 1)))
         (rowCount, self.counts) = (rows.count { row in row.fields.contains { $0.contains(where: \.isNumber) } }, counts)
     }
 

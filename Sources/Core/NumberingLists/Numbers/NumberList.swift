@@ -62,15 +62,15 @@ public struct NumberList: MappableList {
         .map(\.name) + [DisconnectColumn.target]
 
     public var targets: [Int: String] {
-        Dictionary(uniqueKeysWithValues: zip(columns, fields.map(\.name))).merging(numbers.targets) { $1 }.merging(
-            custom.targets
-        ) { $1 }.merging(customer.targets) { $1 }.merging(disconnect.map { [$0.place: DisconnectColumn.target] } ?? [:])
-        { $1 }
+        var targets: [Int: String] = numbers.targets
+        for (place, field) in zip(columns, fields) where field != .number { targets[place] = field.name }
+        if let disconnect { targets[disconnect.place] = DisconnectColumn.target }
+        return targets.merging(custom.targets) { $1 }.merging(customer.targets) { $1 }
     }
 
     package init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
         var places = try ColumnPlaces(header, mapping: mapping, targets: Self.targets)
-        guard let numbers = try NumberColumns(&places) else { throw NumberColumnList.noColumn }
+        guard let numbers = try NumberColumns(&places, mapping) else { throw NumberColumnList.noColumn }
         self.numbers = numbers
         // A custom field can have the same column.
         customer = try CustomerColumns(places, mapping)
@@ -136,7 +136,7 @@ public struct NumberList: MappableList {
 
     /// The text of a row's number, even if another cell is wrong.
     package func numberText(in record: CSVRecord) -> String? {
-        numbers.writtenText(in: record, places)
+        numbers.writtenText(in: record, places).flatMap { try? numbers.international($0, in: record, places) }
     }
 
     /// Returns `nil` if the row says nothing about its state.

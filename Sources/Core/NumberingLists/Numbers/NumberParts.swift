@@ -1,6 +1,6 @@
 import Formats
 
-/// The columns that have the leading digits of a number which is spread over several columns, as in `cc,ac,sn`.
+/// The columns that have the area code and CO code of a number which is spread over several columns, as in `cc,ac,sn`.
 struct NumberParts: Hashable, Sendable {
     /// What a mapping shows such a column as.
     static let target = "number_part"
@@ -16,10 +16,9 @@ struct NumberParts: Hashable, Sendable {
     /// The names that mark a header row as having such columns.
     static let columnNames: Set<String> = ["sn", "npa"]
 
-    private let country: Int?
-    private let middle: [Int]
-
-    var places: [Int] { (country.map { [$0] } ?? []) + middle }
+    let places: [Int]
+    /// The headings under which this layout has the country code.
+    let countryNames: Set<String>
 
     /// Returns the names for the column of the last digits, in the layouts whose other columns the table has.
     static func lastNames(_ places: ColumnPlaces) -> Set<String> {
@@ -30,27 +29,16 @@ struct NumberParts: Hashable, Sendable {
     init?(before last: Int, _ places: inout ColumnPlaces) {
         let name = ColumnPlaces.plainName(places.name(last))
         guard let layout = Self.layouts.first(where: { $0.last.contains(name) }) else { return nil }
-        country = places.takeFirst(layout.country)
-        middle = layout.middle.compactMap { places.takeFirst($0) }
+        (self.places, countryNames) = (layout.middle.compactMap { places.takeFirst($0) }, layout.country)
     }
 
-    /// Puts the leading digits before `text`, unless it already has them.
-    func whole(_ text: String, in record: CSVRecord, _ places: ColumnPlaces) -> String {
+    /// Puts the leading digits before `text`, unless it already has them. `code` is the row's calling code.
+    func whole(_ text: String, code: UInt16?, in record: CSVRecord, _ places: ColumnPlaces) -> String {
+        let area: String = self.places.map { places.word($0, record) }.joined()
         guard text.first?.isNumber == true else { return text }
-        let written = places.word(country, record)
-        let code = written.filter(\.isNumber)
-        let area = middle.map { places.word($0, record) }.joined()
-        // Without its code, a number in `GB` would pass for a North American one. The mark makes it invalid.
-        if code.isEmpty, !["", "US", "USA", "CA"].contains(written.uppercased()) {
-            return "\(written)? " + area + text
-        }
-        let length = text.count { $0.isNumber || $0.isLetter }
-        if code.isEmpty || code == "1" {
-            let national = length < 10 ? area + text : text
-            // A country column or an NXX column means +1, whatever the home country is.
-            guard !written.isEmpty || middle.count == 2 else { return national }
-            return (national.hasPrefix("1") ? "+" : "+1") + national
-        }
-        return area.isEmpty && length > 10 && text.hasPrefix(code) ? "+" + text : "+" + code + area + text
+        guard code ?? 1 == 1 else { return area + text }
+        let national: String = text.count { $0.isNumber || $0.isLetter } < 10 ? area + text : text
+        // An NXX column means +1, whatever the home country is.
+        return self.places.count == 2 ? (national.hasPrefix("1") ? "+" : "+1") + national : national
     }
 }
