@@ -59,6 +59,48 @@ struct RegulatorLayoutTests {
         }
     }
 
+    /// Reads a list with a plan that allows every length, as a basic plan does.
+    private func blocks(_ code: String, _ layout: PlanValue, _ lines: String...) throws -> [String?] {
+        var mapping: ColumnMapping = ColumnMapping()
+        mapping.plan = try NumberingPlan([
+            "country": "ZZ", "code": .text(code), "trunkPrefix": "0", "timeZone": "UTC", "blockLists": layout,
+            "numbers": ["prefix": "[1-9]", "digits": ["6", "7", "8", "9", "10", "11", "12"]],
+        ])
+        let table = try ListTable<CountryBlockList>(Array(lines.joined(separator: "\n").utf8), mapping: mapping)
+        return try table.records.map { try table.list.entry($0)?.prefix.written }
+    }
+
+    private let ranges: PlanValue = ["first": "First", "last": "Last", "holder": "Name"]
+
+    @Test("A country code needs no plus sign", arguments: ["381", "00381", "+381", "0", ""])
+    func bareCountryCode(start: String) throws {
+        let read = try blocks(
+            "381",
+            ranges,
+            "Name,First,Last",
+            "A,\(start)115550000,\(start)115550999",
+            "B,\(start)215550000,\(start)215550999"
+        )
+        #expect(read == ["+381 115550xxx", "+381 215550xxx"])
+    }
+
+    @Test func bareCountryCodeInOtherLayouts() throws {
+        #expect(try blocks("44", prefixes, "Block,Name", "442079460,A") == ["+44 2079460xxx"])
+        let parts: PlanValue = ranges.setting("prefix", "Area")
+        #expect(try blocks("381", parts, "Name,Area,First,Last", "A,38111,5550000,5550999") == ["+381 115550xxx"])
+        let mixed = try blocks("381", ranges, "Name,First,Last", "A,381115550000,381115550999", "B,215550000,215550999")
+        #expect(mixed == ["+381 115550xxx", "+381 215550xxx"])
+    }
+
+    @Test("Rows that all start like the country code are a question if both readings are as likely")
+    func areaCodeLikeCountryCode() throws {
+        let problem = #expect(throws: ListProblem.self) {
+            try blocks("49", ranges, "Name,First,Last", "A,4921550000,4921550999")
+        }
+        #expect(problem?.description.contains("+49 21550xxx or +49 4921550xxx") == true)
+        #expect(try blocks("49", ranges, "Name,First,Last", "A,04921550000,04921550999") == ["+49 4921550xxx"])
+    }
+
     @Test("The holder's column can have statuses")
     func statusAsHolder() throws {
         let layout = prefixes.setting("status", "Name").setting("held", "*").setting("withheld", "Kwarantanna*")

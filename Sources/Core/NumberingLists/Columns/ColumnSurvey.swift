@@ -23,7 +23,7 @@ public struct ColumnSurvey: Sendable {
     private let places: ColumnPlaces
     private let numbers: NumberColumns?
     private let isInService: @Sendable (CSVRecord) -> Bool
-    private var heldBlock: (@Sendable (CSVRecord) -> BlockCells.Row?)?
+    var heldBlock: (@Sendable (CSVRecord) -> BlockCells.Row?)?
     private var judge: ColumnJudge
     private var columns: [Column]
     private var secondStatuses: (first: StatusColumn, indices: [Int])?

@@ -17,6 +17,7 @@ package struct CountryBlockList: NumberingList {
     /// The regulator's layout, or `nil` for the registry's own.
     private let layout: BlockListLayout?
     private let columns: [String?: Int]
+    private var hasBareCode: Bool = false
 
     package static func vocabulary(_ mapping: ColumnMapping) -> TableVocabulary {
         TableVocabulary(layouts(mapping).map { ($0.shape, $0.headings) }, others: ownColumns + mapping.columns.keys)
@@ -53,12 +54,43 @@ package struct CountryBlockList: NumberingList {
         columns = try places.take(headings: layout?.headings ?? own)
         (self.places, self.plan, otherPlans) = (places, plan, mapping.otherPlans)
         let hasStatus = layout.map { $0.shape.status ?? $0.holder != $0.holder } ?? own.contains("availability")
-        survey = ColumnSurvey(ofBlocks: places, hasStatus: hasStatus, mapping) { [self] record in
+        survey = ColumnSurvey(ofBlocks: places, hasStatus: hasStatus, mapping, heldBlock: heldBlock)
+    }
+
+    private var heldBlock: @Sendable (CSVRecord) -> BlockCells.Row? {
+        { record in
             guard case .entry(let block) = read(record), let holder = block.holderName ?? block.ocn?.description else {
                 return nil
             }
             return BlockCells.Row(block.prefix, holder: WrittenCode.plain(holder))
         }
+    }
+
+    /// If most rows start with the country code, that is probably what it is, but an area code can start like it.
+    package mutating func learn(from records: [CSVRecord]) throws(FieldError) {
+        let starts: [String] = records.filter(places.fits).map { row($0)?.start ?? "" }
+        let rows: [CSVRecord] = zip(records.filter(places.fits), starts).filter { $1.hasPrefix("\(plan.code)") }.map(
+            \.0
+        )
+        guard !rows.isEmpty, 2 * rows.count >= starts.count(where: { !$0.isEmpty }) else { return }
+        var other: CountryBlockList = self
+        other.hasBareCode = true
+        let readings = rows.prefix(200).map { (try? entry($0)?.prefix, try? other.entry($0)?.prefix) }.filter {
+            $0 != $1
+        }
+        // Few numbers have more than 13 digits, but a number with its country code twice often has.
+        let rank = { [plan] (block: BlockPrefix?) -> Int in
+            (block?.numbers.lowerBound).map { 2 * plan.likelihood(of: $0) - ($0.digitCount > 13 ? 1 : 0) } ?? 0
+        }
+        let gain: Int = readings.reduce(0) { $0 + rank($1.1) - rank($1.0) }
+        if gain == 0, case (let one?, let two?)? = readings.first(where: { $0 != nil && $1 != nil }) {
+            let rule: String =
+                "start with \(plan.code), so a block could be \(two.written) or \(one.written): write a plus sign and the country code before each"
+            throw FieldError(field: "the rows", value: "", rule: rule)
+        }
+        hasBareCode = gain > 0
+        let reading = heldBlock
+        survey?.heldBlock = reading
     }
 
     /// Whether an unfamiliar list has no status column, so that a status may stand in place of a holder.
@@ -67,15 +99,22 @@ package struct CountryBlockList: NumberingList {
     }
 
     package func entry(_ record: CSVRecord) throws(FieldError) -> ListedBlock? {
-        guard let layout else { return try ownEntry(record) }
-        return try RegulatorRow(
-            record: record,
-            layout: layout,
-            places: places,
-            columns: columns,
-            plan: plan,
-            otherPlans: otherPlans
-        ).block()
+        guard let row = row(record) else { return try ownEntry(record) }
+        return try row.block()
+    }
+
+    private func row(_ record: CSVRecord) -> RegulatorRow? {
+        layout.map {
+            RegulatorRow(
+                record: record,
+                layout: $0,
+                places: places,
+                columns: columns,
+                plan: plan,
+                otherPlans: otherPlans,
+                hasBareCode: hasBareCode
+            )
+        }
     }
 
     /// Returns a row for each prefix of a cell such as `571(1-4)`, or `nil` if the row is about one block.

@@ -81,9 +81,17 @@ extension ColumnPlaces {
 }
 
 extension NumberingPlan {
-    /// Removes the country code with its plus sign, or the trunk prefix, from a list's digits.
+    /// Ranks the readings of a text: a usual number, then one that the plan only allows, and then any other.
+    func likelihood(of number: TelephoneNumber?) -> Int {
+        guard let number, kind(of: number) != nil else { return 0 }
+        return isUsual(number) ? 2 : 1
+    }
+
+    /// Removes the country code with its plus sign or 00, or the trunk prefix, from a list's digits.
     func national(_ digits: String) -> String {
-        if digits.hasPrefix("+\(code)") { return String(digits.dropFirst("+\(code)".count)) }
+        if let start = ["+\(code)", "00\(code)"].first(where: digits.hasPrefix) {
+            return String(digits.dropFirst(start.count))
+        }
         // Any other trunk prefix can also be the start of an area code, as 8 is in Russia.
         guard let trunkPrefix, trunkPrefix.hasPrefix("0"), digits.hasPrefix(trunkPrefix) else { return digits }
         return String(digits.dropFirst(trunkPrefix.count))

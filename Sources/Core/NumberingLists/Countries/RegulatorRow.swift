@@ -9,6 +9,11 @@ struct RegulatorRow {
     let columns: [String?: Int]
     let plan: NumberingPlan
     let otherPlans: [NumberingPlan]
+    /// Whether the list writes the country code without a plus sign.
+    let hasBareCode: Bool
+
+    /// The digits with which the row's first number starts.
+    var start: String { (layout.prefix + [heading]).map(cell).joined().filter { $0.isNumber || $0 == "+" } }
 
     /// The column that gets the blame for a row's numbers.
     private var heading: String { layout.range ?? layout.first ?? layout.prefix[0] }
@@ -52,12 +57,12 @@ struct RegulatorRow {
         let (territory, added) = try (territoryPlan(), addedDigits())
         var start = ""
         for heading in layout.prefix { start += try digits(heading) }
-        start = plan.national(start)
+        start = national(start)
         guard layout.prefix.isEmpty == start.isEmpty else { throw noRange }
         var ends = try ends {
-            start.isEmpty && Self.number(added + plan.national($0), territory).flatMap(territory.kind) != nil
+            start.isEmpty && Self.number(added + national($0), territory).flatMap(territory.kind) != nil
         }
-        if start.isEmpty { ends = ends.map(plan.national) }
+        if start.isEmpty { ends = ends.map(national) }
         if !start.isEmpty || layout.padding == .right {
             let known = added + (start.isEmpty ? ends[0] : start)
             let length = if let stated = try statedLength() { stated } else { try length(known, ends, territory) }
@@ -80,6 +85,10 @@ struct RegulatorRow {
             throw problem(heading, "has too few digits; if the list has prefixes, add pad: right to the plan's layout")
         }
         return nil
+    }
+
+    private func national(_ digits: String) -> String {
+        plan.national(hasBareCode && digits.hasPrefix("\(plan.code)") ? "+" + digits : digits)
     }
 
     private func digits(_ heading: String?, isWhole: (String) -> Bool = { _ in false }) throws(FieldError) -> String {
@@ -162,14 +171,11 @@ struct RegulatorRow {
         return digits
     }
 
-    /// Reads the digits as a national number, unless they are valid only as a number with its country code.
+    /// Reads the digits as a national number, unless they are more likely a number with its country code.
     private static func number(_ digits: String, _ plan: NumberingPlan) -> TelephoneNumber? {
         let national = TelephoneNumber(digits: "\(plan.code)" + digits)
-        guard national.flatMap(plan.kind) == nil, let whole = TelephoneNumber(digits: digits),
-            whole.callingCode == plan.code,
-            plan.kind(of: whole) != nil
-        else { return national }
-        return whole
+        guard let whole = TelephoneNumber(digits: digits), whole.callingCode == plan.code else { return national }
+        return plan.likelihood(of: whole) > plan.likelihood(of: national) ? whole : national
     }
 
     private func territoryPlan() throws(FieldError) -> NumberingPlan {
