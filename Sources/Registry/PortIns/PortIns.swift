@@ -207,6 +207,7 @@ package struct PortIns: Sendable {
         _ request: RegistryRequest
     ) async throws(RequestFailure) {
         let (number, gaining, draft) = (record.number, plan.gaining, plan.draftToCheck(of: group))
+        try refuse(ports.refusal(ofForm: draft.pin))
         var trial = request
         (trial.id, trial.expectedVersion) = (records.identifiers.requestID(), nil)
         let port = try await ports.command(

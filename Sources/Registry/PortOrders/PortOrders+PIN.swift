@@ -36,7 +36,7 @@ extension PortOrders {
 
     /// Compares only as many PINs at once as may still be wrong. The caller confirms the generated ones together.
     private func compareAll(_ trials: [PINTrial], for gaining: OCN, by caller: Caller) async -> [Answer<Match>] {
-        var answers = [Answer<Match>?](repeating: nil, count: trials.count)
+        var answers: [Answer<Match>?] = trials.map { ports.refusal(ofForm: $0.pin).map { .failure(.rejected($0)) } }
         var limit = WrongPINLimit(wrong: [])
         var open: [Int] { trials.indices.filter { answers[$0] == nil } }
         while !open.isEmpty {

@@ -48,6 +48,9 @@ struct PortRun {
     /// Returns the outcomes in the order of the attempts.
     mutating func finish() async -> [Outcome] {
         let start = ContinuousClock.now
+        for index in open {
+            attempts[index].outcome = ports.refusal(ofForm: attempts[index].pin).map { .failure(.rejected($0)) }
+        }
         while !open.isEmpty {
             await read(open.filter { attempts[$0].pin != nil })
             await compareAll()

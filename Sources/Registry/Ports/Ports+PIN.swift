@@ -102,6 +102,14 @@ extension Ports {
         )
     }
 
+    /// Refuses a text that can't be a PIN under the policy. That says nothing about any number, so it is not a guess.
+    package func refusal(ofForm pin: PINText?) -> Refusal? {
+        guard pin?.kind == .chosen, !policy.allowsChosenPINs else { return nil }
+        let rule: String =
+            "must be a PIN such as 7Q4M-K2XD-9F3T-5, because this registry has no PINs of only digits; leave out the PIN of an account at the losing carrier"
+        return .field(FieldError(field: "pin", value: "", rule: rule))
+    }
+
     func newPIN() -> PINText {
         while true {
             let bits = records.identifiers.bytes(8).reduce(0) { $0 << 8 | UInt64($1) }

@@ -82,6 +82,21 @@ struct PINGuessingTests {
         #expect(carrier == before)
     }
 
+    @Test("Digits are no guess where nobody can choose a PIN", arguments: [false, true])
+    func digitsWithoutChosenPINs(asOrder: Bool) async throws {
+        let strict: RegistryFixture = try await RegistryFixture()
+        let (node, number) = (strict.registry, RegistryFixture.number("+12127361000"))
+        _ = try await node.numbers.allocate(number, to: nil, changes: .none, losing("new"))
+        let right: PINText = try #require(try await node.ports.setPIN(of: number, chosen: nil, losing("pin")).pin)
+        for index in 0..<25 {
+            #expect(
+                await port(number, try PINText("4821\(10 + index)"), at: node, id: "\(index)", asOrder: asOrder)
+                    == "field"
+            )
+        }
+        #expect(await port(number, right, at: node, asOrder: asOrder) == "done")
+    }
+
     @Test("With one wrong PIN left, 30 correct ones at once all port")
     func lastSlot() async throws {
         let numbers = try await allocate(30)

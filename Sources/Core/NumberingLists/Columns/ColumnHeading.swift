@@ -44,6 +44,10 @@ struct ColumnHeading: Sendable {
             """
         case carrier =
             "carrier operator provider spid ocn holder licensee assignee transferred betreiber opérateur operador"
+        case losingAccount = """
+            account acct acctpin ban btn billing security carrier losing wireless mobile cell login online portal password \
+            konto kunde cuenta compte conta
+            """
         case contact = "contact fax kontakt"
         case country = "country countries ctry land pays país pais paese nation kraj страна"
         case code = "cc iso prefix code intl vorwahl indicatif indicativo prefijo prefisso ddi"

@@ -4,7 +4,7 @@ import Numbering
 /// Takes the PINs out of a list of numbers, before anything reads it that could quote one in an error.
 ///
 /// A PIN is in a column with a heading such as `PIN`, or follows the number on its line. One that is written the way that the
-/// registry prints it counts anywhere.
+/// registry prints it counts anywhere. The PIN of an account at the losing carrier is removed too, but it is not used.
 package struct ListedPINs {
     /// The list without its PINs, which has the same lines.
     package private(set) var text = ""
@@ -16,6 +16,7 @@ package struct ListedPINs {
     package private(set) var problem: NumberTexts.Problem?
     private var places: [Int: Int] = [:]
     private var unclearLine: Int?
+    private var heading: String?
 
     package static let maskSign: Character = "•"
     private static let separators = ",;\t|"
@@ -28,6 +29,7 @@ package struct ListedPINs {
         }
         let lines: [Substring] = list.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
         let columns: PINColumns = PINColumns(lines, mapping)
+        heading = columns.porting?.heading
         var known: [String: Int] = [:]
         for (index, line) in lines.enumerated() {
             guard !Reading.isAbandoned else {
@@ -35,24 +37,37 @@ package struct ListedPINs {
                 return
             }
             if index > 0 { append("\n", masked: "\n") }
-            let (cells, column) = (
-                Self.cells(line, columns.separator), index < columns.headingLine ? nil : columns.porting
-            )
+            let cells: [Substring] = Self.cells(line, columns.separator)
+            let filled = { (places: [Int]) -> [Substring] in
+                places.filter { index >= columns.headingLine && $0 < cells.count }.map { cells[$0] }.filter {
+                    !Self.bare($0).isEmpty
+                }
+            }
+            let (own, foreign) = (filled(columns.porting.map { [$0.place] } ?? []), filled(columns.ofAccounts))
             var found =
                 line.contains(where: { $0.isLetter || $0 == Self.maskSign }) || line.count(where: { $0 == "-" }) > 2
                 ? Self.obviousPINs(in: line) : []
-            if found.isEmpty, let column, column < cells.count, !Self.bare(cells[column]).isEmpty {
-                found = [cells[column]]
-            } else if found.isEmpty, columns.separator == nil, cells.count > 1, Self.isNumber(Self.bare(cells[0])) {
+            if found.isEmpty, columns.separator != nil {
+                found = own.isEmpty ? foreign.filter(Self.isGenerated) : own
+            } else if found.isEmpty, cells.count > 1, Self.isNumber(Self.bare(cells[0])) {
                 found = cells.indices.dropFirst().filter { columns.mapped[$0] == nil }.map { cells[$0] }
                     .filter { Self.isLikelyPIN(Self.bare($0), after: cells[0]) }
             }
             // A line break in a cell shifts the columns.
-            if found.count > 1 || column != nil && !line.count(where: { $0 == "\"" }).isMultiple(of: 2) {
+            let hasColumn: Bool = columns.porting != nil || !columns.ofAccounts.isEmpty
+            if found.count > 1 || hasColumn && !line.count(where: { $0 == "\"" }).isMultiple(of: 2) {
                 unclearLine = unclearLine ?? index + 1
             }
             var rest = line
-            for cell in found {
+            let starts: [String.Index] = found.map(\.startIndex)
+            let unused: [Substring] = foreign.filter { !starts.contains(where: $0.indices.contains) }
+            for cell in (found + unused).sorted(by: { $0.startIndex < $1.startIndex }) {
+                let before: Substring = rest[..<cell.startIndex]
+                rest = rest[cell.endIndex...]
+                guard !unused.contains(where: { $0.startIndex == cell.startIndex }) else {
+                    append(before + "****", masked: before + "****")
+                    continue
+                }
                 var pin = Self.bare(cell)
                 if pin.contains(Self.maskSign) {
                     pin =
@@ -63,8 +78,7 @@ package struct ListedPINs {
                 let place = known[pin] ?? pins.count
                 if place == pins.count { pins.append(pin) }
                 (known[pin], places[index + 1]) = (place, place)
-                append(rest[..<cell.startIndex], masked: rest[..<cell.startIndex] + "••\(place + 1)••")
-                rest = rest[cell.endIndex...]
+                append(before, masked: before + "••\(place + 1)••")
             }
             append(rest, masked: rest)
         }
@@ -85,7 +99,12 @@ package struct ListedPINs {
             guard pins[place].split(separator: "-").map(\.count).sorted() != [1, 3, 4, 4] else {
                 throw problem("lacks a character", line)
             }
-            do throws(FieldError) { return try PINText(pins[place]) } catch { throw problem(error.rule, line) }
+            do throws(FieldError) { return try PINText(pins[place]) } catch {
+                let advice = heading.map {
+                    "; if the column '\(excerpt($0))' has the PINs of accounts, ignore or remove it"
+                }
+                throw problem(error.rule + (advice ?? ""), line)
+            }
         }
     }
 
@@ -110,6 +129,11 @@ package struct ListedPINs {
         NumberTexts.rows(of: cell).flatMap(\.cells).contains {
             NumberTexts.isNumber($0) || NumberTexts.hasTrunkPrefix($0)
         }
+    }
+
+    /// Whether a cell has all the characters of a generated PIN, with the right check character.
+    private static func isGenerated(_ cell: Substring) -> Bool {
+        cell.count { $0.isLetter || $0.isNumber } > PINText.generatedLength && (try? PINText(bare(cell))) != nil
     }
 
     /// The masks, and the words that are grouped like `7Q4M-K2XD-9F3T-5`, also with a character too many or too few.

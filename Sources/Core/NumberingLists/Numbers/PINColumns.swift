@@ -8,7 +8,9 @@ struct PINColumns {
     /// The delimiter of a list that has such a row.
     private(set) var separator: Character?
     /// The column of the porting PINs.
-    private(set) var porting: Int?
+    private(set) var porting: (place: Int, heading: String)?
+    /// The columns with the PINs of accounts at the losing carrier. They port nothing, but they are secrets too.
+    private(set) var ofAccounts: [Int] = []
     /// The fields of the columns that the user named, which have no PINs.
     let mapped: [Int: String]
 
@@ -26,21 +28,27 @@ struct PINColumns {
         _ = try? rows.peek(1)
         let header: CSVHeader = rows.reader.header ?? CSVHeader([])
         mapped = mapping.fields(in: header)
-        let open: [Int] = header.columns.indices.filter { [mapped] in mapped[$0] == nil }
-        let column: Int? =
-            open.first { Self.words.contains(header.columns[$0].listKey) }
-            ?? open.first { Self.isHeading(header.columns[$0]) }
+        let open = header.written.enumerated().filter { [mapped] in mapped[$0.offset] == nil }
+            .map { (place: $0, heading: ColumnHeading($1)) }.filter { Self.isAboutPINs($0.heading) }
         let isKnown: Bool = header.columns.map(\.listKey).contains {
             NumberColumns.columnNames.contains($0) || NumberHeading.isLikely($0)
         }
-        guard let line = rows.reader.headingLine, column != nil || isKnown,
-            header.written.dropFirst().first ?? "2" != "2"
+        // One word above rows of several cells is a title.
+        guard let line = rows.reader.headingLine, isKnown || !open.isEmpty,
+            header.columns.count(where: { Int($0) == nil }) > 1
         else { return }
-        (headingLine, separator, porting) = (line, rows.reader.separator.map { Character(Unicode.Scalar($0)) }, column)
+        (headingLine, separator) = (line, rows.reader.separator.map { Character(Unicode.Scalar($0)) })
+        ofAccounts = open.filter { $0.heading.isAbout(.losingAccount) }.map(\.place)
+        let others = open.filter { !ofAccounts.contains($0.place) }
+        porting = (others.first { Self.words.contains($0.heading.name) } ?? others.first).map {
+            ($0.place, header.columns[$0.place])
+        }
     }
 
-    private static func isHeading(_ heading: String) -> Bool {
-        let parts: [String] = heading.split { !$0.isLetter }.map(String.init)
-        return !words.isDisjoint(with: parts) && otherUses.isDisjoint(with: parts)
+    private static func isAboutPINs(_ heading: ColumnHeading) -> Bool {
+        let isSecret: Bool =
+            heading.isAbout(.losingAccount) && ["pin", "password"].contains(where: heading.name.hasSuffix)
+        return (isSecret || words.contains(heading.name) || !words.isDisjoint(with: heading.words))
+            && otherUses.isDisjoint(with: heading.words)
     }
 }

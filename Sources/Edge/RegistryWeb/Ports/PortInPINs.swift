@@ -38,7 +38,8 @@ struct PortInPINs {
     /// The template's values. A PIN that was refused is not kept, so that a second click doesn't count it again.
     func model(refused: [PINText], isCommonRefused: Bool) async -> Model {
         let kept = ([isCommonRefused ? "" : common ?? ""] + list.pins).map {
-            (try? PINText($0)).map(refused.contains) == false ? $0 : ""
+            guard let pin = try? PINText($0), request.site.ports.refusal(ofForm: pin) == nil else { return "" }
+            return refused.contains(pin) ? "" : $0
         }
         var sealed: [UInt8]?
         if let holder = Self.holder(request), kept.contains(where: { !$0.isEmpty }) {
