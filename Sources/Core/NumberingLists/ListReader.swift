@@ -13,6 +13,9 @@ package struct ListReader<List: NumberingList> {
 
     package let list: List
     package private(set) var rows: TableRows
+    /// How the rows so far were read.
+    package private(set) var examples: ReadingExamples
+    private let reader: NumberReader
     private var limit: Limit
     private var count: Int = 0
     /// What is left of the current range.
@@ -33,7 +36,8 @@ package struct ListReader<List: NumberingList> {
         } catch {
             throw ListProblem.heading(error, line: rows.reader.headingLine ?? sample.first?.line ?? 1)
         }
-        blocks = list as? CountryBlockList
+        (blocks, reader) = (list as? CountryBlockList, mapping.reader)
+        examples = ReadingExamples(columns: list.subjectColumns)
     }
 
     /// Returns the next row, or `nil` at the end. A range has one row for each of its numbers.
@@ -45,7 +49,11 @@ package struct ListReader<List: NumberingList> {
             let parts: (count: Int, rows: AnyIterator<CSVRecord>)? = parts(of: record)
             try admit(record, rangeSize: parts?.count)
             range = parts?.rows
-            return range?.next() ?? record
+            let first: CSVRecord = range?.next() ?? record
+            if examples.lacks(record), list.places.fits(first), let subject = list.subject(of: first, reader) {
+                examples.add(record, as: subject, count: parts?.count ?? 1)
+            }
+            return first
         }
         return nil
     }

@@ -8,6 +8,7 @@ package struct ListTable<List: NumberingList>: Sendable {
     package private(set) var records: [CSVRecord]
     /// The line number of the header row, or `nil` if the table has none.
     package let headingLine: Int?
+    package let examples: ReadingExamples
 
     /// The same table with each record's index in place of its line number, to tell the numbers of a range apart.
     package var indexed: ListTable {
@@ -45,6 +46,7 @@ package struct ListTable<List: NumberingList>: Sendable {
             var reader = try ListReader<List>(rows, limit: .rows(limit), mapping: mapping)
             (list, headingLine, records) = (reader.list, reader.rows.reader.headingLine, [])
             while let record = try reader.next() { records.append(record) }
+            examples = reader.examples
         } catch {
             throw error as? ListProblem ?? .table(error as? TableProblem ?? .abandoned)
         }

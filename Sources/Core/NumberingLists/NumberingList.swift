@@ -46,6 +46,11 @@ package protocol NumberingList: Sendable {
     /// The columns that hold telephone numbers and ranges, or `nil` if the list is not about numbers.
     var numberColumns: NumberColumns? { get }
 
+    /// The columns that say which number or block a row is about, in ascending order.
+    var subjectColumns: [Int] { get }
+    /// Returns what those columns mean, or `nil` if the row is invalid.
+    func subject(of record: CSVRecord, _ reader: NumberReader) -> RowSubject?
+
     /// Corrects what a person may leave out of a row, before it is read.
     func complete(_ record: inout CSVRecord)
 
@@ -81,6 +86,12 @@ extension NumberingList {
     package mutating func learn(from records: [CSVRecord]) {}
 
     package func complete(_ record: inout CSVRecord) {}
+
+    package var subjectColumns: [Int] { numberColumns?.targets.keys.sorted() ?? [] }
+
+    package func subject(of record: CSVRecord, _ reader: NumberReader) -> RowSubject? {
+        (try? numberColumns?.text(in: record, places)).flatMap { try? reader.number($0) }.map { ($0, $0.description) }
+    }
 
     /// Locates the columns by their headings and the first records, and learns from those records.
     package init(_ header: CSVHeader, mapping: ColumnMapping, firstRecords records: [CSVRecord]) throws(FieldError) {

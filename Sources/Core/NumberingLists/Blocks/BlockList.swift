@@ -188,6 +188,10 @@ public struct BlockList: NumberingList {
 
     // MARK: - Block prefix
 
+    package var subjectColumns: [Int] { [areaCode, officeCode, code, block].compactMap(\.self).sorted() }
+
+    package func subject(of record: CSVRecord, _: NumberReader) -> RowSubject? { try? entry(record)?.prefix.subject }
+
     /// Combines the NPA, NXX and block columns into a prefix, and checks that redundant columns agree.
     private func prefix(_ record: CSVRecord) throws(FieldError) -> BlockPrefix {
         var found: (code: UInt32, part: BlockPart?)?

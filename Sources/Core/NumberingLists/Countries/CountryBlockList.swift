@@ -103,6 +103,13 @@ package struct CountryBlockList: NumberingList {
         return try row.block()
     }
 
+    package var subjectColumns: [Int] {
+        let headings: [String?] = layout.map { $0.prefix + [$0.first, $0.last, $0.range, $0.size] } ?? ["block"]
+        return Set(headings.compactMap { columns[$0] }).sorted()
+    }
+
+    package func subject(of record: CSVRecord, _: NumberReader) -> RowSubject? { try? entry(record)?.prefix.subject }
+
     private func row(_ record: CSVRecord) -> RegulatorRow? {
         layout.map {
             RegulatorRow(
