@@ -72,7 +72,18 @@ public struct ColumnPlaces: Hashable, Sendable {
     }
 
     /// Normalizes a column name for matching by lowercasing it and keeping only letters and digits.
-    static func plainName(_ heading: String) -> String { heading.listKey }
+    static func plainName(_ heading: String) -> String {
+        // Statuses and countries come here for every row, and Unicode's properties are slow. A period may be a decimal point.
+        guard heading.utf8.allSatisfy({ $0 < 0x7F && $0 != UInt8(ascii: ".") }) else { return heading.listKey }
+        return String(unsafeUninitializedCapacity: heading.utf8.count) { key in
+            var count: Int = 0
+            for byte in heading.utf8 where (0x30...0x39).contains(byte) || (0x61...0x7A).contains(byte | 0x20) {
+                key[count] = byte | 0x20
+                count += 1
+            }
+            return count
+        }
+    }
 
     /// The names of the table's columns that the import ignores. The `reason` column is not reported, because this
     /// program adds that column when it writes out rejected rows.
@@ -147,7 +158,11 @@ public struct ColumnPlaces: Hashable, Sendable {
     /// Returns a cell that holds a code or keyword, normalized by `WrittenCode`. The result is empty if the column is
     /// missing.
     func word(_ place: Int?, _ record: CSVRecord) -> String {
-        WrittenCode.plain(text(place, record))
+        let text: String = text(place, record)
+        // Most periods are in amounts and addresses, which are slow to tell from a spreadsheet's 9104.0 or 9.104E+03.
+        let mayBeFigure: Bool =
+            text.utf8.first ?? 0 <= 0x39 && (text.hasSuffix(".0") || text.utf8.contains { $0 > 0x39 })
+        return mayBeFigure || text.utf8.contains { $0 > 0x7E } ? WrittenCode.plain(text) : text
     }
 
     /// Returns a cell without surrounding whitespace and invisible characters. The result is empty if the column is

@@ -72,7 +72,7 @@ enum CellWords {
     /// Whether a cell stands for the one above it. CSV reads two bare ditto marks as quotes around the rest of a line.
     static func isDitto(_ cell: String) -> Bool {
         if cell.utf8.first.map(",;\t\r\n".utf8.contains) == true { return cell.contains(where: \.isNewline) }
-        return cell.utf8.count < 14 && dittoMarks.contains(cell.lowercased())
+        return cell.utf8.count < 14 && cell.first?.isNumber == false && dittoMarks.contains(cell.lowercased())
     }
 
     /// Whether a cell labels a report's row of sums.

@@ -99,10 +99,10 @@ public struct ColumnSurvey: Sendable {
         guard record.problem == nil || numbers == nil, record.line != previousLine else { return }
         let text: String = numbers?.writtenText(in: record, places) ?? ""
         let (digits, national) = (Self.lastDigits(text), numbers?.lacksCountry(text) == true ? text : nil)
-        let hasNumber = numbers == nil || digits.count >= 4
+        let hasNumber = numbers == nil || digits >= 10_000
         groups?.add(record, hasNumber: hasNumber, places)
         if numbers != nil, !judge.use.isList, !judge.fields.contains(StatusColumn.ownName) {
-            try checkBanner(record, hasNumber: digits.count >= 7)
+            try checkBanner(record, hasNumber: digits >= 10_000_000)
         }
         // A row without a number, such as a total, says nothing about the columns.
         guard hasNumber, !columns.isEmpty else { return }
@@ -114,7 +114,7 @@ public struct ColumnSurvey: Sendable {
         for index in columns.indices {
             let cell = places.wordIfPresent(columns[index].place, record)
             if let block { columns[index].blocks.add(cell, of: block) }
-            if columns[index].cells.isFull || digits.isEmpty || cell.utf8.count < 8 || Self.lastDigits(cell) != digits {
+            if columns[index].cells.isFull || digits == 1 || cell.utf8.count < 8 || Self.lastDigits(cell) != digits {
                 columns[index].cells.add(cell, beside: national)
             }
             if isLive { columns[index].live.add(cell) }
@@ -151,8 +151,11 @@ public struct ColumnSurvey: Sendable {
         columns.compactMap(judge.doubt) + [groups?.doubt(places)].compactMap(\.self)
     }
 
-    /// Enough of a number to recognize it in another format.
-    private static func lastDigits(_ text: String) -> ArraySlice<UInt8> {
-        text.utf8.filter { $0 >= 0x30 && $0 <= 0x39 }.suffix(9)
+    /// Enough of a number to recognize it in another format: a 1, followed by up to nine of its last digits.
+    private static func lastDigits(_ text: String) -> Int {
+        text.utf8.reduce(1) { digits, byte in
+            guard (0x30...0x39).contains(byte) else { return digits }
+            return (digits < 1_000_000_000 ? digits : 100_000_000 + digits % 100_000_000) * 10 + Int(byte - 0x30)
+        }
     }
 }

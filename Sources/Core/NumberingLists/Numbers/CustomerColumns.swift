@@ -101,9 +101,13 @@ extension NumberList.Entry {
     /// The cell for the customer's email address, if it has something else.
     package var unreadMail: String? { mail == nil ? filled(customer[.mail]) : nil }
 
+    private static let mailDelimiters: [UInt8] = Array(",;: <>()[]\"".utf8)
+
     /// The first address in a cell such as `Front Desk <desk@example.com>; bills@example.com`.
     private var mail: String? {
-        filled(customer[.mail])?.split { ",;: <>()[]\"".contains($0) }.map(String.init).first { MailAddress($0) != nil }
+        filled(customer[.mail])?.utf8.split { Self.mailDelimiters.contains($0) }.map { String(Substring($0)) }.first {
+            MailAddress($0) != nil
+        }
     }
 
     private func filled(_ cell: String?) -> String? { CustomerColumns.filled(cell) }

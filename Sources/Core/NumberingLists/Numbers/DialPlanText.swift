@@ -81,7 +81,10 @@ enum DialPlanText: Equatable {
             !text.drop(while: { $0 != "@" }).contains(where: ", ".contains),
             scheme != nil || hosts == 1 || (parts.count > 1 && user.first == "+")
         else { return nil }
-        return (user.hasPrefix("%2b") ? "+" + user.dropFirst(3) : user, scheme == "tel:", parts.count > 1)
+        return (
+            user.hasPrefix("%2b") ? "+" + user.dropFirst(3) : user, scheme == "tel:" || scheme == nil && hosts == 0,
+            parts.count > 1
+        )
     }
 
     /// Reads what a switch matches a called number against.

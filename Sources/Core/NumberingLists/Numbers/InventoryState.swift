@@ -17,23 +17,24 @@ enum InventoryState {
         if case .held(let state, _) = self { state.rawValue } else { NumberState.available.rawValue }
     }
 
-    var isAssigned: Bool { name == NumberState.assigned.rawValue }
+    var isAssigned: Bool { if case .held(.assigned, _) = self { true } else { false } }
 
-    var isEnded: Bool { name == NumberState.aging.rawValue }
+    var isEnded: Bool { if case .held(.aging, _) = self { true } else { false } }
 
     /// Parses a status, or returns `nil` if it is not recognized.
     init?(_ text: String) {
-        let word = ColumnPlaces.plainName(text)
-        if let state = NumberState(rawValue: word) {
-            self = state == .available ? .notHeld : .held(state, isPorted: false)
-        } else if let state = Self.words.first(where: { $0.words.contains(word) })?.state {
-            self = .held(state, isPorted: word == Self.portedIn)
-        } else if Self.freeWords.contains(word) {
-            self = .notHeld
-        } else {
-            return nil
-        }
+        guard let state = Self.byWord[ColumnPlaces.plainName(text)] else { return nil }
+        self = state
     }
+
+    private static let byWord: [String: InventoryState] = {
+        var states: [String: InventoryState] = [:]
+        for (state, words) in words + NumberState.allCases.map({ ($0, [$0.rawValue]) }) {
+            for word in words { states[word] = .held(state, isPorted: word == portedIn) }
+        }
+        for word in freeWords.union([NumberState.available.rawValue]) { states[word] = .notHeld }
+        return states
+    }()
 
     private static let portedIn = "portedin"
     private static let words: [(state: NumberState, words: Set<String>)] = [

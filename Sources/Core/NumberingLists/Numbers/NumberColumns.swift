@@ -137,7 +137,7 @@ public struct NumberColumns: Hashable, Sendable {
         guard case .plain(let text) = written(in: record, places) else { return nil }
         try checkDoubtfulCells(record, places)
         let (lastText, countText) = (places.word(last, record), places.word(count, record))
-        let size = Int(countText.filter { $0 != "," })
+        let size: Int? = count == nil ? nil : Int(countText.filter { $0 != "," })
         if let count, !countText.isEmpty, size ?? 0 < 1 {
             throw places.problem(count, record, "must be how many numbers the range has")
         }

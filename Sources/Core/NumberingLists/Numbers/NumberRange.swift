@@ -17,9 +17,9 @@ public struct NumberRange: RandomAccessCollection, Hashable, Sendable {
     public init?(_ text: String) throws(Problem) {
         // Almost every text is a single number, so rule those out cheaply.
         let isDigit = { (byte: UInt8) in (0x30...0x39).contains(byte) }
-        guard !text.utf8.dropFirst().allSatisfy(isDigit), text.utf8.count <= 4 * NumberText.longestText else {
-            return nil
-        }
+        guard !text.utf8.dropFirst().allSatisfy(isDigit), text.utf8.count <= 4 * NumberText.longestText,
+            text.utf8.count(where: isDigit) > 10 || text.utf8.contains(where: { $0 > 0x39 || $0 == UInt8(ascii: "*") })
+        else { return nil }
         let text = text.lowercased()
         if let (first, last) = Self.wildcardEnds(text) {
             try self.init(first, last.value)

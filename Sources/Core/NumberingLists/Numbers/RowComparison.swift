@@ -26,12 +26,18 @@ package struct RowComparison: Sendable {
     {
         var repeated = NumberBits()
         var accounts: [String: ListedCustomer] = [:]
+        var previous: (cells: [CustomerColumns.Column: String], own: String?) = ([:], nil)
         try pass { record in
             guard let (number, entry) = Self.read(record, list, reader) else { return }
             if !listed.insert(number) { repeated.insert(number) }
             guard addsCustomers, let entry, (try? entry.state(at: now)) != .aging else { return }
-            unreadMail = unreadMail ?? entry.unreadMail
-            guard let customer = entry.describedCustomer?.customer else { return }
+            // A customer's rows usually follow each other, and the same cells say nothing new.
+            let own: String? = entry.values.first { $0.field == .customer }?.text
+            guard previous != (entry.customer, own) else { return }
+            previous = (entry.customer, own)
+            let described: ListedCustomer? = entry.describedCustomer?.customer
+            if described?.mail == nil { unreadMail = unreadMail ?? entry.unreadMail }
+            guard let customer = described else { return }
             let known = accounts[customer.accountKey]?.completed(by: customer) ?? customer
             accounts[customer.accountKey] = known
             let isRenamed =
