@@ -27,7 +27,7 @@ package struct CSVWriter: Sendable {
     package mutating func field(_ text: String?) {
         if fieldCount > 0 { bytes.append(UInt8(ascii: ",")) }
         fieldCount += 1
-        guard let text else { return }
+        guard let text, !text.isEmpty else { return }
         let quotes =
             CSVWriter.needsQuotes(text)
             || quotesOtherDelimiters && text.utf8.contains(where: TableLayout.separators.contains)

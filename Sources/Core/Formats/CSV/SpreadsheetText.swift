@@ -22,7 +22,12 @@ enum SpreadsheetText {
 
     /// Whether a spreadsheet that also splits at semicolons and tabs would find a formula inside an unquoted cell.
     static func hasInnerFormula(_ text: String) -> Bool {
-        zip(text.utf8, text.utf8.dropFirst()).contains { ($0 == UInt8(ascii: ";") || $0 == 0x09) && begins($1) }
+        var isStart: Bool = false
+        for byte in text.utf8 {
+            if isStart, begins(byte) { return true }
+            isStart = byte == UInt8(ascii: ";") || byte == 0x09
+        }
+        return false
     }
 
     /// Whether the text is a signed numeric value, such as `+12125550123` or `-73.98`.

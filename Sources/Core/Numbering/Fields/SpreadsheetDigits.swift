@@ -14,7 +14,7 @@ package enum SpreadsheetDigits {
     /// digits.
     package static func isScientific(_ text: String) -> Bool {
         let bytes = text.utf8
-        guard bytes.count >= 5, bytes.dropLast(2).suffix(2).elementsEqual("E+".utf8) else { return false }
+        guard bytes.count >= 5, bytes.reversed().dropFirst(2).starts(with: "+E".utf8) else { return false }
         return (Array(bytes.dropLast(4)) + bytes.suffix(2)).allSatisfy {
             FieldText.isDigit($0) || ".,".utf8.contains($0)
         }

@@ -101,13 +101,20 @@ extension NumberList.Entry {
     /// The cell for the customer's email address, if it has something else.
     package var unreadMail: String? { mail == nil ? filled(customer[.mail]) : nil }
 
-    private static let mailDelimiters: [UInt8] = Array(",;: <>()[]\"".utf8)
+    private static func isMailDelimiter(_ byte: UInt8) -> Bool {
+        switch Unicode.Scalar(byte) {
+        case ",", ";", ":", " ", "<", ">", "(", ")", "[", "]", "\"": true
+        default: false
+        }
+    }
 
     /// The first address in a cell such as `Front Desk <desk@example.com>; bills@example.com`.
     private var mail: String? {
-        filled(customer[.mail])?.utf8.split { Self.mailDelimiters.contains($0) }.map { String(Substring($0)) }.first {
-            MailAddress($0) != nil
-        }
+        guard let cell = filled(customer[.mail]) else { return nil }
+        let words: [String] =
+            cell.utf8.contains(where: Self.isMailDelimiter)
+            ? cell.utf8.split(whereSeparator: Self.isMailDelimiter).map { String(Substring($0)) } : [cell]
+        return words.first { MailAddress($0) != nil }
     }
 
     private func filled(_ cell: String?) -> String? { CustomerColumns.filled(cell) }
@@ -116,10 +123,19 @@ extension NumberList.Entry {
 extension CustomerColumns {
     /// Returns a cell with plain spaces, or `nil` if it is blank or says that there is no value.
     static func filled(_ cell: String?) -> String? {
-        let words = (cell ?? "").unicodeScalars.split {
-            $0 == " " || !("!"..."~").contains($0) && $0.properties.isWhitespace
-        }
-        guard let text = InventoryList.said(words.map { String($0) }.joined(separator: " ")) else { return nil }
+        guard let text = cell.map(plainlySpaced).flatMap(InventoryList.said) else { return nil }
         return text.utf8.count <= 4 && ["n/a", "-", "none"].contains(text.lowercased()) ? nil : text
+    }
+
+    private static func plainlySpaced(_ cell: String) -> String {
+        var last: UInt8 = 0x20
+        let isPlain: Bool = cell.utf8.allSatisfy { byte in
+            defer { last = byte }
+            return byte > 0x20 && byte < 0x7F || byte == 0x20 && last != 0x20
+        }
+        if isPlain, last != 0x20 { return cell }
+        return cell.unicodeScalars.split(whereSeparator: \.properties.isWhitespace).map { String($0) }.joined(
+            separator: " "
+        )
     }
 }
