@@ -133,10 +133,10 @@ struct PortInTests: MergerFixture {
 
     @Test("One PIN is not tried at two carriers, and a list stops at five wrong ones")
     func wrongPINs() async throws {
-        #expect(try await portIn(#""pin": "480215","#).status == 422)
+        #expect(try await portIn(#""pin": "7Q4M-K2XD-9F3T","#).status == 422)
         let list = (10...16).map { "\(home)21273600\($0)" }
         for number in list { try await allocate(number) }
-        let pins = list.map { #"{"numbers": ["\#($0)"], "pin": "\#($0.suffix(6))"}"# }.joined(separator: ",")
+        let pins = list.map { #"{"numbers": ["\#($0)"], "pin": "7Q4M-K2XD-\#($0.suffix(4))"}"# }.joined(separator: ",")
         #expect(column("state", try await portIn(#""pins": [\#(pins)],"#, list)) == list.map { _ in "refused" })
         #expect(api.core.registry.records.tables.ocn(RegistryFixture.telnyx)?.record.portAttempts?.failures == 5)
     }

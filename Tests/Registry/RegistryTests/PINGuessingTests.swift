@@ -66,6 +66,7 @@ struct PINGuessingTests {
     private func newNode(on registers: MemoryRegisters? = nil) async -> Registry {
         let node = Registry(
             registers: registers ?? fixture.registers,
+            policy: ClusterPolicy(porting: fixture.registry.ports.policy),
             limits: RegistryFixture.limits,
             clock: { fixture.clock.now },
             hasher: PasswordHasher(cost: fixture.hasher.cost)
@@ -159,7 +160,13 @@ struct PINGuessingTests {
             if hasher.pinWork > 0, !isPaused.exchange(true, ordering: .relaxed) { fixture.registers.pause(key) }
             return fixture.clock.now
         }
-        let node = Registry(registers: fixture.registers, limits: RegistryFixture.limits, clock: clock, hasher: hasher)
+        let node = Registry(
+            registers: fixture.registers,
+            policy: ClusterPolicy(porting: fixture.registry.ports.policy),
+            limits: RegistryFixture.limits,
+            clock: clock,
+            hasher: hasher
+        )
         await node.start()
         async let code = port(number, pin, at: node, asOrder: true)
         await fixture.registers.arrival(key)
