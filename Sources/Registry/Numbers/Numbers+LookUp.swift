@@ -34,9 +34,12 @@ extension Numbers {
         var facts: [BlockPrefix: CodeFacts] = [:]
         var findings: [NumberFinding] = []
         findings.reserveCapacity(numbers.count)
-        for number in numbers {
-            let key = RegisterKeys.key(number)
-            let record = orderBook.localNumber(key, at: now)
+        let keys: [RegisterKey] = numbers.map { RegisterKeys.key($0) }
+        let stored = await records.stored.reading { $0.registers(keys) }
+        for (number, (key, accepted)) in zip(numbers, zip(keys, stored)) {
+            let record: NumberRecord? = records.newerData.read(accepted?.version, as: NumberRecord.self).map {
+                orderBook.locallySettled($0, at: now)
+            }
             var finding = NumberFinding(number: number)
             if let record, !record.isAvailable(at: now) {
                 finding.state = record.effectiveState(at: now)

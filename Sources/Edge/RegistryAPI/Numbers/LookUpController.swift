@@ -20,33 +20,42 @@ struct LookUpController: Controller {
             numbers: numbers,
             configuration: configuration
         )
-        return Reply {
-            $0.items = rows.map(model)
-            $0.asOf = asOf
+        return .written { writer in
+            writer.beginObject()
+            writer.name("items")
+            writer.beginArray()
+            for row in rows { write(row, to: &writer) }
+            writer.endArray()
+            writer.member("asOf", asOf)
+            writer.endObject()
         }
     }
 
-    private func model(_ row: LookUp.Row) -> Model<API.LookUpRow> {
-        Model {
-            switch row.result {
-            case .failure(let problem):
-                $0.number = FieldError(field: "", value: row.text, rule: "").value
-                $0.code = problem.code.rawValue
-                $0.detail = problem.detail
-            case .success(let finding):
-                $0.number = finding.number.description
-                $0.state = finding.state
-                $0.ocn = finding.ocn
-                $0.assignee = finding.ocn.flatMap(records.tables.company)
-                $0.type = finding.type
-                $0.obstacles = finding.obstacles.map { Problem(refused: $0).code.rawValue }
-                $0.isDisconnected = finding.disconnected?.isDisconnected
-                $0.disconnected = finding.disconnected
-                guard let problem = finding.refusal.map({ Problem(refused: $0) }) else { return }
-                $0.code = problem.code.rawValue
-                $0.detail = problem.detail
-                $0 = Model(unchecked: .object(($0.json.members ?? []) + problem.members))
+    /// Writes an `API.LookUpRow`. A model would take longer than the lookup itself.
+    private func write(_ row: LookUp.Row, to writer: inout JSONWriter) {
+        writer.beginObject()
+        switch row.result {
+        case .failure(let problem):
+            writer.member("number", FieldError(field: "", value: row.text, rule: "").value)
+            writer.member("code", problem.code.rawValue)
+            writer.member("detail", problem.detail)
+        case .success(let finding):
+            writer.member("number", finding.number.description)
+            writer.member("state", finding.state?.rawValue)
+            writer.member("ocn", finding.ocn?.description)
+            writer.member("assignee", finding.ocn.flatMap(records.tables.company))
+            writer.member("type", finding.type?.rawValue)
+            writer.member("obstacles", finding.obstacles.map { Problem(refused: $0).code.rawValue })
+            if let answer = finding.disconnected {
+                if let isDisconnected = answer.isDisconnected { writer.member("isDisconnected", isDisconnected) }
+                writer.member("disconnected", answer.rawValue)
+            }
+            if let problem = finding.refusal.map({ Problem(refused: $0) }) {
+                writer.member("code", problem.code.rawValue)
+                writer.member("detail", problem.detail)
+                problem.writeMembers(to: &writer)
             }
         }
+        writer.endObject()
     }
 }
