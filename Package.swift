@@ -274,7 +274,7 @@ let adapters: [Target?] = [
     .target(name: "CTableCheck", path: "Sources/Adapters/CTableCheck", linkerSettings: [.linkedLibrary("rocksdb")]),
     .target(name: "CICU", path: "Sources/Adapters/CICU", linkerSettings: [.linkedLibrary("icuuc")]),
     .target(name: "CDatagrams", path: "Sources/Adapters/CDatagrams"),
-    module("Compression", in: "Adapters", ["CE164Zlib", "CZip"]),
+    module("Compression", in: "Adapters", ["CE164Zlib", "CZip", system]),
     module("TextDecoding", in: "Adapters", optimized: .once, ["CICU"]),
     module("Networks", in: "Adapters", [nioCore]),
     module("Workbooks", in: "Adapters", ["CExpat", "Compression", "Formats", "TextDecoding", algorithms]),
@@ -380,7 +380,8 @@ let edge: [Target?] = [
         in: "Edge",
         [
             "RegistryContract", "Registry", "Formats", "Numbering", "NumberingLists", "Paxos", "Replication",
-            "Networks", hummingbird, nioCore, logging, httpTypes,
+            "Networks", "Compression", "TextDecoding", "Workbooks", algorithms, system, hummingbird, nioCore, logging,
+            httpTypes,
         ]
     ),
     module(
@@ -476,8 +477,7 @@ let program: [Target?] = [
         "FileImport",
         in: "Program",
         [
-            "RegistryClient", "RegistryContract", "Formats", "Numbering", "NumberingLists", "Compression", "Workbooks",
-            "TextDecoding", algorithms, system,
+            "Formats", "Numbering", "NumberingLists", "Compression", "Workbooks", "TextDecoding", system,
         ]
     ),
     // Independent of the registry and node: it compiles in parallel with them and is not rebuilt with them.
@@ -541,7 +541,7 @@ let program: [Target?] = [
     tests(
         "Program/FileImportTests",
         in: [.system],
-        ["FileImport", "ClientTestSupport", "RegistryClient", "Formats", "Numbering", "NumberingLists", "Compression"]
+        ["FileImport", "NumberingLists", "Compression"]
     ),
     tests(
         "Program/RouteServerTests",

@@ -1,12 +1,10 @@
 """Long work that is measured in clusters of several sizes: an import of block holders, and a node that catches up."""
 import csv
 import gzip
-import pathlib
 import re
 import signal
 import subprocess
 import sys
-import tempfile
 import time
 
 import harness
@@ -36,9 +34,7 @@ def import_blocks(binary, file, urls, key):
     for code in sorted(codes - {each["areaCode"] for each in harness.get(url + "/v1/area-codes?limit=1000", key)["items"]}):
         harness.post(url + "/v1/area-codes", key, {"areaCode": code, "kind": "geographic", "status": "open"})
     began = time.monotonic()
-    with tempfile.TemporaryDirectory() as state:
-        done = subprocess.run([binary, "block", "import", file, "--create-ocns", *nodes, "--api-key", key, "--state",
-                               pathlib.Path(state) / "progress"], stdout=subprocess.PIPE, text=True)
+    done = subprocess.run([binary, "block", "import", file, "--create-ocns", *nodes, "--api-key", key], stdout=subprocess.PIPE, text=True)
     check_import(done.returncode, done.stdout)
     return {"blocks": int(re.search(r"written +([\d,]+)", done.stdout)[1].replace(",", "")),
             "blockSeconds": time.monotonic() - began}

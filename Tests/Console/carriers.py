@@ -23,7 +23,7 @@ def saved(folder, name):
 
 
 def carrier_tests(demo, person, pages):
-    @test("A file of numbers: tried first, imported in parts with live progress, rejects saved, corrected, imported again")
+    @test("A file of numbers: tried first, imported, rejects saved, corrected, imported again")
     def _():
         page = person("carrier")
         folder = demo.folder.name
@@ -35,26 +35,16 @@ def carrier_tests(demo, person, pages):
         page.open("/import")
         set_text = "const area = document.getElementById('csv'); area.value = arguments[0];"
         page.driver.execute_script(set_text, "\n".join(rows) + "\n")
-        page.find("button[value=dry]").click()
-        page.shows("Preview of changes").shows("2,998")
-        # Each step of the bar is remembered, for it may be over before anybody looks.
-        page.driver.execute_script(
-            "window.steps = []; const bar = document.getElementById('import-progress');"
-            "new MutationObserver(() => steps.push(bar.value)).observe(bar, {attributes: true});")
-        page.find("button[value=real]").click()
-        page.shows("Results").shows("2,998").shows("nonsense,WRONG")
-        assert page.driver.execute_script("return steps").count(ROWS + 1) and 2_000 in page.driver.execute_script("return steps")
-        page.find("#import-tables summary").click()
-        cells = [[cell.text for cell in row.find_elements("css selector", "td")] for row in page.all("#rejects tbody tr")]
-        assert [row[0] for row in cells] == ["2501", "2601"], cells
-        page.find("[data-save]").click()
-        rejects = saved(folder, "rejects.csv")
+        page.press("Preview changes").shows("Preview of changes").shows("2,998")
+        page.press("Import numbers").shows("Results").shows("2,998").shows("Line 2501: nonsense,WRONG").shows("Line 2601")
+        page.find("a[href$='/rejected']").click()
+        rejects = saved(folder, "rejected.csv")
         lines = rejects.splitlines()
         assert lines[0] == "number,cnam,notes,reason" and lines[1].startswith("nonsense,WRONG,,"), rejects
         corrected = rejects.replace("nonsense", f"+1{FIRST + 2_499}").replace("A NAME FAR TOO LONG FOR THIS", "SHORT")
         page.open("/import").driver.execute_script(set_text, corrected)
         page.press("Preview changes").press("Import numbers").shows("Results")
-        assert not page.all("#rejects"), page.text
+        assert not page.all("#reasons"), page.text
         page.open(f"/numbers/+1{FIRST + 2_599}").shows("SHORT")
         page.open(f"/numbers/+1{FIRST + 5}").shows("a note, with commas")
         assert not complaints(page.driver)

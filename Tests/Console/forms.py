@@ -8,15 +8,6 @@ from browser import PATIENCE, Page
 from harness import test
 
 NUMBERS = [f"+1212560{n:04}" for n in range(10)]
-# Holds back the second batch of an import until the test lets it go.
-HOLD_SECOND_BATCH = """
-const send = window.fetch;
-let posts = 0;
-window.fetch = async (url, options) => {
-  if (options?.method === "POST" && ++posts === 2) await new Promise(resolve => { window.letGo = resolve; });
-  return send(url, options);
-};
-"""
 
 
 def look(page: Page, name: str) -> None:
@@ -67,23 +58,16 @@ def form_tests(demo, person):
         page.press("Preview changes").shows("Set Tags to “kept”").shows("Allocate 7 numbers")
         look(page.open("/numbers/" + NUMBERS[0]), "number")
 
-    @test("Forms: an import says how far it got when its node dies, and continues when the node is back")
+    @test("Forms: a page says that its node has died, and a preview is gone when the node is back")
     def _():
         page = person("carrier", node=3).open("/import")
-        size = int(page.find("#import-form").get_attribute("data-part"))
-        page.paste("csv", ["number"] + [f"+1212561{n:04}" for n in range(size + 5)])
-        page.driver.execute_script(HOLD_SECOND_BATCH)
-        next(button for button in page.all("main button") if button.text == "Preview changes").click()
-        page.wait(lambda: page.driver.execute_script("return !!window.letGo"), "the first batch does not end")
+        page.paste("csv", ["number", "+12125610000"]).press("Preview changes").shows("1 new")
         demo.kill(3)
         try:
             page.shows("Node n3 is not responding")
-            page.driver.execute_script("window.letGo()")
-            page.shows(f"{size - 1:,} of {size + 5:,} rows")
-            assert page.all(".node .dot-bad") and page.all(f"#node-down a[href='{demo.address(1)}/import']")
+            assert page.all(".node .dot-bad")
             look(page, "node-down")
         finally:
             demo.revive(3)
         page.wait(lambda: page.all(".node .dot-ok"), "the page does not notice that its node is back")
-        page.find("#node-down-retry").click()
-        page.wait(lambda: page.all("#import-confirm") and f"{size + 5:,}" in page.text, "the import does not go on")
+        page.press("Import numbers").shows("Upload the file again")

@@ -3,7 +3,7 @@
 import pathlib
 import zipfile
 
-from forms import HOLD_SECOND_BATCH, look
+from forms import look
 from harness import WIDTHS, complaints, test
 from selenium.webdriver.support.ui import Select
 
@@ -35,42 +35,40 @@ def import_tests(demo, pages):
             "New York": [["Our numbers"], header, ["212-556-8000", "212-556-8009", "ACME CORP"]],
         })
         page.open("/import").find("input[type=file]").send_keys(path)
-        page.shows("This workbook has several lists")
-        Select(page.find(".drop select")).select_by_visible_text("New York")
-        page.wait(lambda: "ACME CORP" in page.find("#csv").get_attribute("value"), "the sheet is not loaded")
-        page.press("Preview changes").shows("Check the columns below")
+        page.press("Preview changes").shows("it has lists on 2 sheets")
+        Select(page.find("#sheet")).select_by_visible_text("New York")
+        page.press("Update preview").shows("Check the columns below")
         Select(page.all("#columns select")[2]).select_by_value("shown as=ignore")
-        page.press("Preview changes").shows("will not be imported: shown as")
+        page.press("Update preview").shows("will not be imported: shown as")
         Select(page.all("#columns select")[2]).select_by_value("shown as=cnam")
         assert not page.all("#import-confirm"), "an outdated preview can be confirmed"
-        page.press("Preview changes").shows("9 new, 1 changed").shows("OLD NAME")
+        page.press("Update preview").shows("9 new, 1 changed").shows("OLD NAME").shows("numbers.ods")
         wide, screen = page.driver.execute_script(WIDTHS)
         assert wide <= screen
         page.press("Import numbers").shows("Results")
         page.open("/numbers/+12125568009").shows("ACME CORP")
-        # The node answers 409 to ask which sheet is meant, and 422 to ask about a column.
-        assert not (found := complaints(page.driver, ["status of 409", "status of 422"])), found
+        assert not (found := complaints(page.driver)), found
 
-    @test("A billing file in batches: its columns are guessed once, rejections are grouped, and progress is truthful")
+    @test("A billing file: columns and values are mapped once, rejections are grouped, and the job outlives its page")
     def _():
+        path = pathlib.Path(demo.folder.name, "billing.csv")
+        kinds = ["Wireless"] * 20 + ["POTS"] * 1_975 + ["Centrex"] * 10
+        rows = [f"212-562-{n:04},{kind},10025,Gold" for n, kind in enumerate(kinds)] + ["212-562-12,POTS,,Gold"]
+        path.write_text("\n".join(["TN,Product,Svc Zip,Plan", *rows]))
         page = pages["carrier"].open("/import")
-        size = int(page.find("#import-form").get_attribute("data-part"))
-        kinds = ["Wireless"] * 20 + ["POTS"] * (size - 25) + ["Centrex"] * 10
-        rows = [f"212-562-{n:04},{kind},10025,Gold" for n, kind in enumerate(kinds)] + ["n/a,POTS,,Gold"]
-        page.paste("csv", ["Svc No,Product,Svc Zip,Plan", *rows]).find("button[value=dry]").click()
-        page.shows("Preview of changes")
-        assert [cell.text for cell in page.all("#reasons td[data-count]")] == ["10", "1"]
+        page.find("input[type=file]").send_keys(str(path))
+        page.press("Preview changes").shows("look useful: product, svc zip")
+        for place, choice in [(1, "product=type"), (2, "svc zip=location_zip")]:
+            Select(page.all("#columns select")[place]).select_by_value(choice)
+        page.press("Update preview").shows("11 rejected")
+        assert [cell.text for cell in page.all("#reasons td.right")] == ["10", "1"]
         look(page, "import-mapping")
         Select(page.find("#line-types [data-key*=Centrex] select")).select_by_visible_text("Landline")
-        page.find("#import-mapping button").click()
-        page.shows(f"{size + 5:,} new")
-        page.driver.execute_script(HOLD_SECOND_BATCH)
-        page.find("button[value=real]").click()
-        page.shows(f"The import has started, and {size - 1:,} of {size + 6:,} rows are done.")
-        assert "Nothing has changed" not in page.text
-        page.driver.execute_script("window.letGo()")
-        page.shows("Results").open(f"/numbers/+1212562{size + 4:04}").shows("10025")
-        page.open("/jobs").shows(f"{size + 5:,} of {size + 6:,} changed")
+        page.press("Update preview").shows("2,005 new").press("Import numbers")
+        page.wait(lambda: "2,005 of 2,006 changed" in page.open("/jobs").text, "the job does not end")
+        page.shows("billing.csv").open("/numbers/+12125622004").shows("10025")
+        page.open("/import").find("input[type=file]").send_keys(str(path))
+        page.press("Preview changes").shows("2,005 unchanged").shows("An earlier file with these headings was mapped")
 
     @test("A file in another encoding is not guessed: its line is named, and it is read in the chosen encoding")
     def _():
@@ -78,22 +76,20 @@ def import_tests(demo, pages):
         path = pathlib.Path(demo.folder.name, "mac.csv")
         path.write_bytes("number,notes\r2125568200,Lobby\r2125568201,José Muñoz\r".encode("mac_roman"))
         page.fill(csv="number\n2125568299").find("input[type=file]").send_keys(str(path))
-        page.shows("line 3 is not valid UTF-8").shows('"CSV UTF-8" or as a workbook, or choose its encoding')
-        assert not page.find("#csv").get_attribute("value"), "the earlier text can be imported in the file's place"
+        page.press("Preview changes").shows("line 3 is not valid UTF-8").shows("choose its encoding below")
         look(page, "import-encoding")
         for encoding, name in [("windows-1252", "JosŽ Mu–oz"), ("macintosh", "José Muñoz")]:
-            Select(page.find(".drop select")).select_by_value(encoding)
-            page.wait(lambda name=name: name in page.find("#csv").get_attribute("value"), f"the file is not read as {encoding}")
-        page.press("Preview changes").press("Import numbers").shows("Results")
+            Select(page.find("#encoding")).select_by_value(encoding)
+            page.press("Update preview").shows(name)
+        page.press("Import numbers").shows("Results")
         page.open("/numbers/+12125568201").shows("José Muñoz")
-        # The node answers 415 to ask for the encoding.
-        assert not (found := complaints(page.driver, ["status of 415", "status of 422"])), found
+        assert not (found := complaints(page.driver)), found
 
-    @test("The node knows every encoding in the menu, and reads a large file, but not one over the limit")
+    @test("The node knows every encoding in the menu, and reads a large list, but not one over the limit")
     def _():
-        page = pages["carrier"].open("/import")
+        page = pages["carrier"].open("/lookup")
         read = """const [size, choice, done] = arguments, file = new Blob([new Uint8Array(size).fill(97)]);
-            readTable(file, document.getElementById("import-form"), choice, () => {}).then(text => done(text.length), error => done(error.message));"""
+            readTable(file, document.querySelector("[data-drop]").closest("form"), choice, () => {}).then(text => done(text.length), error => done(error.message));"""
         for encoding in page.driver.execute_script("return Object.keys(encodings)"):
             assert page.driver.execute_async_script(read, 2, {"encoding": encoding}) in (1, 2), encoding
         assert page.driver.execute_async_script(read, 7 << 20, {}) == 7 << 20

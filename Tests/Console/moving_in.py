@@ -34,9 +34,9 @@ def move_in(demo, page, country):
         path = pathlib.Path(folder, "billing.csv")
         path.write_bytes("\r\n".join(["December", "Phone Number;Account Name;Account No", *rows]).encode("utf-8-sig"))
         page.find("input[type=file]").send_keys(str(path))
-        page.wait(lambda: page.find("#csv").get_attribute("value"), "the file is not read")
-    page.press("Preview changes").shows("Customers to add: 2").press("Import numbers").shows("Customers added: 2")
-    page.press("Preview changes").shows("No changes")
+        page.press("Preview changes").shows("Customers to add: 2").press("Import numbers").shows("Customers added: 2")
+        page.open("/import").find("input[type=file]").send_keys(str(path))
+        page.press("Preview changes").shows("No changes")
     assert "Customers to add" not in page.text
 
     check_page(act_as(page, gaining), "/ports/new")

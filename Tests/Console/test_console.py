@@ -53,7 +53,7 @@ PRIVATE = {
     "ocnManager": ["/people", "/numbers"],
     "systemAdministrator": ["/numbers", "/ports", "/ports/new", "/people", "/ocns", "/ocns/9104", "/area-codes", "/area-codes/1-212", "/blocks", "/blocks/1646201-0",
                             "/cluster", "/numbers/+12125550199",
-                            "/messages", "/policy", "/outbox", "/experiment", "/reports?by=ocn", "/keys", "/import?migrate=1", "/fields"],
+                            "/messages", "/policy", "/outbox", "/experiment", "/reports?by=ocn", "/keys", "/import?kind=migration", "/fields"],
 }
 
 

@@ -80,13 +80,10 @@ class Everything(Streams):
         self.assertGreater(len(self.browser.cookies["__Host-e164_form"]), 3400)
         self.assertEqual(self.browser.log_in().status, 303)
 
-    def test_largest_upload(self):
-        row = f"{next(numbers)},9104\n".encode()
-        table = (b"number,ocn\n" + row).ljust(8 << 20, b" ")
-        for body, is_too_large in [(table, False), (table + b" ", True)]:
-            response = self.api.open("/v1/numbers/import", body, {"Content-Type": "text/csv"})
-            self.assertIn("json", response.headers["Content-Type"])
-            self.assertEqual(response.status == 413, is_too_large)
+    def test_large_upload(self):
+        table = f"number,ocn\n{next(numbers)},9104\n".encode().ljust(20 << 20, b"\n")
+        response = self.api.open("/v1/numbers/import", table, {"Content-Type": "text/csv"})
+        self.assertIn(b'"changed":1', response.read())
 
     def test_import_and_downloads(self):
         imported = list(itertools.islice(numbers, IMPORTED))

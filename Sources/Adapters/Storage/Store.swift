@@ -11,6 +11,8 @@ public final class Store: StoreReader, Sendable {
     public let options: StoreOptions
 
     let layout: StoreLayout
+    /// A directory for temporary files, which is emptied at every start.
+    package var scratchFolder: String { layout.scratch }
     let database: Database
     let overlay = ChosenOverlay()
     let tail: FeedTail

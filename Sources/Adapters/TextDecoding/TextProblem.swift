@@ -24,13 +24,4 @@ package enum TextProblem: Error, Hashable, Sendable, CustomStringConvertible {
     package static func cures(choice: String?) -> String {
         "Save the file as \"CSV UTF-8\" or as a workbook" + (choice.map { ", or \($0)." } ?? ".")
     }
-
-    /// Returns the `choice` for an interface in which `naming` precedes an encoding's name. `usual` is the encoding
-    /// that a country's plan expects.
-    package static func choice(naming: String, usual: String?) -> String {
-        let examples: String =
-            usual.map { "\($0), which the country's plan suggests" }
-            ?? "windows-1252 (Americas, Western Europe), windows-1250 (Central Europe) or macintosh (Mac)"
-        return "name its encoding, as in \(naming)\(examples)"
-    }
 }

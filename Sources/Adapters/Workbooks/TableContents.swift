@@ -93,14 +93,6 @@ public final class TableContents<Source: ByteSource> {
         if case .text(let unpacker, _) = reader { unpacker.end } else { .complete }
     }
 
-    /// The current offset in the source. Compare this offset with the source's size to report progress.
-    public var position: Int {
-        switch reader {
-        case .text(let unpacker, _): unpacker.position
-        case .sheet(let stream): stream.position()
-        }
-    }
-
     private static func workbook(_ source: Source, sizeLimit: Int) throws -> (any Workbook)? {
         guard let archive = try ZipReader(source) else {
             if let problem = try otherFormat(source) { throw problem }

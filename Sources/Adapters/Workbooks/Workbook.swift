@@ -28,13 +28,10 @@ struct Sheet {
 /// The rows of a sheet as CSV, converted as they are read.
 struct SheetStream {
     let rows: SheetRows
-    /// The offset in the workbook up to which the sheet has been read.
-    let position: () -> Int
     private let advance: () throws -> Bool
 
     init<Source>(_ rows: SheetRows, from part: WorkbookParts<Source>.Part) {
         self.rows = rows
-        position = { part.position }
         advance = part.advance
     }
 

@@ -48,9 +48,6 @@ final class WorkbookParts<Source: ByteSource> {
         fileprivate let unpacker: Unpacker<Source>
         fileprivate let reader: XMLReader
 
-        /// The offset in the workbook up to which the part has been read.
-        var position: Int { unpacker.position }
-
         /// Parses the next piece. Returns `false` at the end of the part.
         func advance() throws -> Bool {
             guard !Reading.isAbandoned else { throw CancellationError() }

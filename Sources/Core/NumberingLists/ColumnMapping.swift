@@ -130,14 +130,6 @@ public struct ColumnMapping: Hashable, Sendable {
     /// Reads the numbers in the file.
     package var reader: NumberReader { NumberReader(plans: otherPlans, home: plan) }
 
-    /// A text that is equal for equal mappings, and empty if nothing is mapped.
-    public var fingerprint: String {
-        [columns, states, lineTypes].flatMap { $0.map { " \($0.key)=\($0.value)" }.sorted() }.joined()
-            + (plan.has(.builtIn) ? "" : " +\(plan.code)") + (layout.map { " layout \($0)" } ?? "")
-            + (isPorted ? " ported" : "") + (addsCustomers ? " adding customers" : "")
-            + (encoding.map { " in \($0)" } ?? "")
-    }
-
     private static func sides(_ pair: String) -> (String, String)? {
         pair.lastIndex(of: "=").map {
             (ColumnPlaces.plainName(String(pair[..<$0])), ColumnPlaces.plainName(String(pair[$0...])))

@@ -21,7 +21,7 @@ package struct TableRows {
     }
 
     /// Reads an upload, for as long as its client waits.
-    init(_ bytes: [UInt8], _ reader: TableReader) {
+    package init(_ bytes: [UInt8], _ reader: TableReader) {
         // Text that was pasted from a file can still have that file's byte order mark.
         var rest: ArraySlice<UInt8> = bytes.trimmingPrefix("\u{FEFF}".utf8)
         self.init(reader) {
@@ -52,7 +52,7 @@ package struct TableRows {
             isFinished = true
             try reader.finish(add)
         }
-        for record in records { cellCount += record.fields.count }
+        for record in records { cellCount += record.size / 16 }
         if waiting.isEmpty { waiting = records[...] } else { waiting += records }
     }
 }

@@ -13,6 +13,8 @@ public struct TableSketch: Sendable {
         public let recognized: String?
         /// Whether the heading alone did not settle the field.
         public let isGuess: Bool
+        /// The field that an unused column looks like. Only the user can decide that it is.
+        package let suggestion: String?
         /// A sentence that says why the user has to map or ignore the column.
         package let doubt: String?
     }
@@ -31,22 +33,19 @@ public struct TableSketch: Sendable {
     /// The values of the status column and of the line type column, or `nil` if the table has no such column.
     public let statuses: [Value]?
     public let lineTypes: [Value]?
-    /// The guesses as pairs for a mapping, such as `svc zip=location_zip`.
-    public let guesses: [String]
 
-    /// Returns `nil` if the text is not a table with a header row. Set `suggests` if the user will review the guesses.
-    package init?<List: MappableList>(_ bytes: [UInt8], as _: List.Type, mapping: ColumnMapping, suggests: Bool = false)
-    {
+    /// Returns `nil` if the text is not a table with a header row.
+    package init?<List: MappableList>(_ bytes: [UInt8], as _: List.Type, mapping: ColumnMapping) {
         var vocabulary: TableVocabulary = List.vocabulary(mapping)
         vocabulary.numberCells = List.numberCells(mapping)
         var rows: TableRows = TableRows(bytes, TableReader(vocabulary))
         guard let records = try? rows.peek(20_000), rows.reader.headingLine != nil, let header = rows.reader.header
         else { return nil }
         let chosen: [Int: String] = mapping.fields(in: header)
-        var guess = ColumnGuess(header, records, mapping, for: List.self)
-        if suggests { guess.addSuggestions(for: List.self) }
+        let guess = ColumnGuess(header, records, mapping, for: List.self)
+        var suggested: ColumnGuess = guess
+        suggested.addSuggestions(for: List.self)
         let fields = guess.fields
-        guesses = fields.sorted { $0.key < $1.key }.map { "\(ColumnPlaces.plainName(header.columns[$0]))=\($1)" }
         let list = try? List(header, mapping: guess.mapping)
         var survey = list?.survey
         for record in records where !Reading.isAbandoned { try? survey?.add(record) }
@@ -69,6 +68,7 @@ public struct TableSketch: Sendable {
                 examples: Array(Self.values(at: place, in: records.prefix(200)).filter { !$0.isEmpty }.prefix(3)),
                 recognized: isImported ? field : nil,
                 isGuess: fields[place] != nil,
+                suggestion: fields[place] == nil ? suggested.fields[place] : nil,
                 doubt: doubt?.sentence
             )
         }

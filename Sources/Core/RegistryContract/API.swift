@@ -7,6 +7,7 @@ public struct API: EndpointGroup {
     public let routes = RouteEndpoints()
     public let search = SearchEndpoints()
     public let orders = OrderEndpoints()
+    public let imports = ImportEndpoints()
     public let reports = ReportEndpoints()
     public let changes = ChangeEndpoints()
     public let ports = PortEndpoints()

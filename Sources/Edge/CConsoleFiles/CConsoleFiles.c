@@ -459,8 +459,8 @@ static const cconsole_file files[] = {
     {"templates/subscribe.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/subscribe.mustache"
     , 0}},
-    {"templates/table-country.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/table-country.mustache"
+    {"templates/import-options.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/import-options.mustache"
     , 0}},
     {"templates/table-mapping.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/table-mapping.mustache"
@@ -468,11 +468,8 @@ static const cconsole_file files[] = {
     {"templates/table-menu.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/table-menu.mustache"
     , 0}},
-    {"templates/table-sentence.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/table-sentence.mustache"
-    , 0}},
-    {"templates/table-results.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/table-results.mustache"
+    {"templates/import-results.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/import-results.mustache"
     , 0}},
     {"templates/time.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/time.mustache"

@@ -31,7 +31,7 @@ public struct APIConfiguration: Sendable {
     public var publicURL: String?
     /// The maximum size of an ordinary request body, in bytes.
     public var bodyLimit = 64 << 10
-    /// The maximum size of an import chunk or an order, in bytes.
+    /// The maximum size of an order or another long list, in bytes.
     public var bulkBodyLimit = 8 << 20
     /// The cluster's ID, by which route servers and other followers notice that a backup was restored.
     public var cluster = ""
@@ -45,6 +45,8 @@ public struct APIConfiguration: Sendable {
     package var streamSlots = StreamSlots()
     /// The threads and the limits for uploads, shared by the API and the console.
     package var uploads = Uploads()
+    /// This node's imports, shared by the API and the console.
+    package var imports = ImportJobs()
     /// The numbers of the orders in progress. One carrier's half keeps the largest window for bulk work nearly full.
     package var orderQueue: RequestQueue = RequestQueue(limit: 60_000, waitingLimit: 256, timeout: .seconds(15))
 

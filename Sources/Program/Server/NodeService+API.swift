@@ -19,6 +19,7 @@ extension NodeService {
     /// Serves the API and the console on one port.
     func openAPI(
         _ registry: Registry,
+        _ imports: ImportJobs,
         _ replica: ReplicaDriver,
         _ peers: PeerTransport,
         _ metrics: NodeMetrics,
@@ -30,6 +31,7 @@ extension NodeService {
     ) throws -> any Service {
         var api = apiConfiguration(replica) { await metrics.text + connections.metrics }.following(registry)
         api.streams = StreamSettings(connections: budget.clients)
+        api.imports = imports
         api.streamSlots = connections.streams
         api.certificates = { certificates.terms }
         api.clones = { peers.status.reduce(into: [:]) { $0[$1.node] = $1.clone?.description } }

@@ -5,6 +5,7 @@ import NIOPosix
 import Node
 import Numbering
 import Registry
+import RegistryHTTP
 import RegistryWeb
 import ServiceLifecycle
 import Storage
@@ -123,8 +124,12 @@ public struct NodeService {
         // Use one client thread per core, in addition to the replica's thread. With 256 connections on two cores, using
         // one thread fewer was slower.
         let clientThreads = MultiThreadedEventLoopGroup(numberOfThreads: System.coreCount)
+        var importLimits = ImportJobs.Limits()
+        importLimits.folder = store.scratchFolder
+        let imports = ImportJobs(limits: importLimits)
         let api = try openAPI(
             registry,
+            imports,
             replica,
             peers,
             NodeMetrics(
@@ -169,6 +174,8 @@ public struct NodeService {
             services.append(.init(service: whois, serviceName: "whois"))
         }
         services.append(.init(service: api, serviceName: "API"))
+        // This stops first, because the API waits for the requests that wait for an import.
+        services.append(.init(service: ImportKeeper(jobs: imports, records: registry.records), serviceName: "imports"))
         let group = ServiceGroup(
             configuration: ServiceGroupConfiguration(
                 services: services,

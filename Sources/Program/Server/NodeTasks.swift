@@ -2,6 +2,7 @@ import Logging
 import Node
 import Numbering
 import Registry
+import RegistryHTTP
 import ServiceLifecycle
 import Storage
 
@@ -58,6 +59,16 @@ struct RegistryTasks: Service {
             async let _ = keys.follow(registry.records, logger: logger)
             await registry.work(file: file)
         }
+    }
+}
+
+/// Deletes old imports' files, and stops the running ones at shutdown.
+struct ImportKeeper: Service {
+    let jobs: ImportJobs
+    let records: Records
+
+    func run() async throws {
+        await runUntilShutdown { await jobs.run(records) }
     }
 }
 

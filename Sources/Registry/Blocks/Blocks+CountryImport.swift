@@ -9,7 +9,8 @@ extension Blocks {
     /// Makes blocks outside +1 match a list, splitting and joining them as needed. Rows that match already change
     /// nothing, so it is safe to repeat an import.
     ///
-    /// Holders are found by what the lists of `country` call them. If `addsOCNs` is set, unknown ones are added.
+    /// Holders are found by what the lists of `country` call them. If `addsOCNs` is set, unknown ones are added. No two
+    /// rows overlap.
     package func importRows(
         _ listed: [(line: Int, entry: ListedBlock)],
         country: String,
@@ -66,31 +67,14 @@ extension Blocks {
     ) async -> ([BlockPrefix: Row], ImportReport) {
         var report = ImportReport()
         let mergers = await CarrierMergers(records: records).known()
-        var taken = BlockMap<Int>()
         var rows: [BlockPrefix: Row] = [:]
         for ((line, row), var refusal) in zip(listed, refusals) {
-            if let first = taken.entries[row.prefix]?.value ?? taken.values(in: row.prefix.numbers).first {
-                let overlap = RuleViolation(.blockExtent, "\(row.prefix.written) overlaps the block of line \(first)")
-                report.problems.append(
-                    .init(
-                        line: line,
-                        reason: taken.entries[row.prefix] == nil ? .rejected(.rule(overlap)) : .duplicate(of: first)
-                    )
-                )
-                continue
-            }
             if refusal == nil, !movesInService, holders.adds(row) {
                 let olds = records.tables.blocks.occupying(row.prefix.numbers).compactMap { show($0.prefix)?.record }
                 refusal = await self.refusal(ofMoving: row.prefix, from: olds, to: nil)
             }
             switch refusal.map({ .failure($0) }) ?? holders.holder(of: row) {
             case .success(let named):
-                taken.note(
-                    row.prefix,
-                    line,
-                    version: 1,
-                    occupies: !row.isFree || show(row.prefix)?.record.isFree == false
-                )
                 let holder = named.map { self.holder(listedAs: $0, of: row.prefix, after: mergers) }
                 for part in await parts(of: row, heldBy: holder) {
                     var block = row

@@ -9,6 +9,8 @@ public struct BlockImportRow: Hashable, Sendable {
     public var prefix: BlockPrefix
     public var ocn: OCN
     public var companyType: CompanyType?
+    /// The holder's name, in case the carrier is added.
+    package var company: String = ""
     /// The block's LRN, or `nil` to keep the current one.
     public var routingNumber: TelephoneNumber?
     /// The block's rate center, or `nil` to keep the current one.
@@ -34,8 +36,8 @@ public struct BlockImportRow: Hashable, Sendable {
 extension Blocks {
     /// Grants many blocks. Rows that match the existing data change nothing, so it is safe to repeat an import.
     ///
-    /// If `addsOCNs` is set, an unknown OCN is added with the row's company type, and the OCN itself is used as the
-    /// company name. If `addsOCNs` is not set, rows with an unknown OCN are rejected.
+    /// If `addsOCNs` is set, an unknown OCN is added with the row's company name and type. Otherwise, its rows are
+    /// rejected. No two rows have the same block.
     package func importRows(
         _ rows: [BlockImportRow],
         addsOCNs: Bool,
@@ -47,7 +49,7 @@ extension Blocks {
         // No row has been written yet, so the client can safely resend the whole list.
         try await prepare(for: rows, addsOCNs: addsOCNs, context: context)
         var report = ImportReport()
-        var all = distinct(rows, &report)
+        var all = rows
         let mergers = await CarrierMergers(records: records).known()
         for index in all.indices where !mergers.isEmpty {
             all[index].ocn = holder(listedAs: all[index].ocn, of: all[index].prefix, after: mergers)
@@ -120,21 +122,6 @@ extension Blocks {
         if !ocns.isEmpty { try await add(ocns, of: rows, context: context) }
     }
 
-    /// Returns the first row for each block, and reports the block's other rows as duplicates.
-    private func distinct(_ rows: [BlockImportRow], _ report: inout ImportReport) -> [BlockImportRow] {
-        // The rows are usually in strictly ascending order, which rules out duplicates.
-        guard !zip(rows, rows.dropFirst()).allSatisfy({ $0.prefix < $1.prefix }) else { return rows }
-        var firstLines: [BlockPrefix: Int] = [:]
-        return rows.filter { row in
-            guard let first = firstLines[row.prefix] else {
-                firstLines[row.prefix] = row.line
-                return true
-            }
-            report.problems.append(.init(line: row.line, reason: .duplicate(of: first)))
-            return false
-        }
-    }
-
     private func grants(
         of rows: [BlockImportRow],
         in codeHolders: [BlockPrefix: OCN],
@@ -190,7 +177,12 @@ extension Blocks {
             put.routingNumber = row.routingNumber
             put.rateCenter = row.rateCenter
             put.codeHolder = codeHolders[row.prefix.wholeCode]
-            return put.decide(current: current, version: version)
+            let decision: Decision<BlockRecord> = put.decide(current: current, version: version)
+            // A carrier isn't added for a block that nobody can have, which is the better reason.
+            guard addsOCNs, case .refuse(.ocnUnknown) = decision, let refusal = put.refusalToAnyHolder else {
+                return decision
+            }
+            return .refuse(refusal)
         }
     }
 
@@ -205,7 +197,7 @@ extension Blocks {
             // Do not create a carrier for a row whose block will be rejected.
             guard blockPut(row.prefix, holder: row.ocn, context: context).refusalToAnyHolder == nil else { continue }
             var draft = OCNDraft()
-            draft.company = "OCN \(row.ocn)"
+            draft.company = (1...100).contains(row.company.unicodeScalars.count) ? row.company : "OCN \(row.ocn)"
             draft.companyType = row.companyType
             drafts[row.ocn] = draft
         }

@@ -23,12 +23,12 @@ struct CustomerIntake {
     /// The customers that have an ID but no record yet.
     private(set) var missing: [CustomerID: ListedCustomer] = [:]
 
-    init(_ customers: Customers, _ request: RegistryRequest) async throws(RequestFailure) {
+    init(_ customers: Customers, _ request: RegistryRequest, isCaughtUp: Bool = false) async throws(RequestFailure) {
         let (records, caller) = (customers.records, request.caller)
         let denial = records.denial(of: .manageCustomers, caller: caller, resource: .init(ocn: caller.carrier))
         guard denial == nil, let ocn = caller.carrier else { throw .rejected(denial ?? .field(.missingOCN)) }
         // A customer that was added by hand is found only in the local index.
-        do { try await records.catchUp() } catch { throw .unavailable(.overloaded) }
+        do { if !isCaughtUp { try await records.catchUp() } } catch { throw .unavailable(.overloaded) }
         (self.customers, self.request, self.ocn) = (customers, request, ocn)
         secret = SymmetricKey(data: try await records.secret(for: "IDs of the customers of \(ocn)", of: ocn))
     }

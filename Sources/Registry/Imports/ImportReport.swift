@@ -1,11 +1,10 @@
 import Numbering
 
-/// The result of importing a chunk of rows.
+/// The result of importing some rows.
 public struct ImportReport: Sendable {
     /// What the rows do to calls.
     package var routes: RouteImpact?
-    /// How many of the numbers that lose their route stay in service.
-    package var stranded = 0
+    package var routeWarnings: [RouteWarning] = []
     /// The number of rows that changed a record.
     public var changed = 0
     /// The number of rows that matched the existing records.
@@ -20,7 +19,7 @@ public struct ImportReport: Sendable {
     /// The customers that were added for the rows.
     package var newCustomers: [ListedCustomer] = []
     package var changedCustomers: [CustomerChange] = []
-    /// How many of the changed rows are about numbers that the carrier held and keeps.
+    /// How many of the changed rows overwrite a record. A release doesn't count.
     package var updated = 0
     /// How many of the changed rows are about disconnected numbers that are new to the registry, and start aging.
     package var aged = 0
@@ -32,7 +31,53 @@ public struct ImportReport: Sendable {
     /// What a preview has to say about the rows as a whole.
     package var warnings: [String] = []
 
+    /// The values of blocks, area codes or carriers that the rows overwrite.
+    package var replaced: [(record: String, changes: [TableChange])] = []
+    /// The due dates of the rows whose numbers their carrier is about to port in.
+    package var portDates: [Timestamp] = []
+    /// A migration's numbers by the state that their rows give, and by the one that they end up with.
+    package var listed = NumberCounts()
+    package var standing = NumberCounts()
+
     public init() {}
+
+    /// How many of the numbers that lose their route stay in service.
+    package var stranded: Int { routeWarnings.first { $0.kind == .noRoute }?.count ?? 0 }
+
+    package typealias BalanceLine = (group: NumberCounts.Group, listed: Int, standing: Int)
+
+    /// Compares a migration's file with the registry.
+    package var balance: [BalanceLine] {
+        (standing.groups + listed.groups.filter { standing[$0] == 0 }).map { ($0, listed[$0], standing[$0]) }
+    }
+
+    /// Adds the report of other rows.
+    package mutating func add(_ other: ImportReport) {
+        if let more = other.routes { routes = routes ?? RouteImpact(); routes?.add(more) }
+        for count in [\Self.changed, \.unchanged, \.cleared, \.updated, \.aged, \.withoutCustomer] {
+            self[keyPath: count] += other[keyPath: count]
+        }
+        routeWarnings = RouteWarning.merged(routeWarnings + other.routeWarnings)
+        problems += other.problems
+        overwrites += other.overwrites
+        newCustomers += other.newCustomers
+        changedCustomers += other.changedCustomers
+        released += other.released
+        replaced += other.replaced
+        portDates += other.portDates
+        warnings += other.warnings.filter { !warnings.contains($0) }
+        releasedBy = releasedBy ?? other.releasedBy
+        listed.add(other.listed)
+        standing.add(other.standing)
+    }
+
+    /// Notes the stored values among `changes`. A row that only fills in blanks overwrites nothing.
+    package mutating func note(replacing changes: [TableChange], in record: String) {
+        guard case let lost = changes.filter({ $0.old != nil && $0.old != $0.new }), !lost.isEmpty else { return }
+        replaced.append((record, lost))
+        updated += 1
+        cleared += lost.count { $0.new == nil }
+    }
 
     /// Why a row did not take effect, or may not have.
     public struct RowFailure: Sendable {
@@ -45,15 +90,25 @@ public struct ImportReport: Sendable {
             self.line = line
             self.reason = reason
         }
+
+        /// Whether importing the row again could give another result.
+        package var isUndecided: Bool {
+            switch reason {
+            case .unknown, .unavailable: true
+            case .malformed, .duplicate, .contradicts, .contested, .rejected: false
+            }
+        }
     }
 
     package enum Reason: Sendable {
         /// The row is malformed. The value describes the problem.
         case malformed(String)
-        /// The row duplicates the row at the given line of the same chunk, and that other row takes precedence.
+        /// The row duplicates the row at the given line, which takes precedence.
         case duplicate(of: Int)
         /// The row and the one at the given line disagree, so neither is imported.
         case contradicts(Int)
+        /// Other rows give the same numbers to somebody else. The value says which.
+        case contested(String)
         case rejected(Refusal)
         /// The outcome is unknown. Import the row again to learn the outcome.
         case unknown
@@ -84,7 +139,6 @@ public struct ImportReport: Sendable {
 
     mutating func note(_ watch: RouteWatch, isDryRun: Bool) {
         if isDryRun || watch.impact != RouteImpact() { routes = watch.impact }
-        stranded = watch.warnings.first { $0.kind == .noRoute }?.count ?? 0
     }
 
     mutating func note(changed overwrite: ImportOverwrite?) {

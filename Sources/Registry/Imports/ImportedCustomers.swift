@@ -20,7 +20,14 @@ struct ImportedCustomers {
     /// The rows that describe a customer which this node can't read yet, by line.
     private var refused: [Int: Refusal] = [:]
 
-    init(_ rows: [NumberImportRow], _ customers: Customers, _ request: RegistryRequest) async throws(RequestFailure) {
+    /// `owners` has each number's present customer. A lagging node can miss that, and then imports the row as it is written.
+    init(
+        _ rows: [NumberImportRow],
+        owners present: [CustomerID?],
+        _ customers: Customers,
+        isCaughtUp: Bool,
+        _ request: RegistryRequest
+    ) async throws(RequestFailure) {
         (self.customers, self.request) = (customers, request)
         ended = Set(rows.lazy.filter { $0.state == .aging }.map(\.line))
         // Without the key, a row can name its customer only by ID.
@@ -30,28 +37,36 @@ struct ImportedCustomers {
         }
         named = await customers.ids(of: names, for: request.caller)
         // A former customer's row must not decide what a new customer is called.
-        let listed =
-            rows.filter { $0.customer != nil && $0.state != .aging }
-            + rows.filter { $0.customer != nil && $0.state == .aging }
+        let places = rows.indices.filter { rows[$0].customer != nil }
+        let listed = places.filter { rows[$0].state != .aging } + places.filter { rows[$0].state == .aging }
         guard !listed.isEmpty, !lacksKey else { return }
-        var intake = try await CustomerIntake(customers, request)
-        await intake.confirm(listed.compactMap(\.customer))
+        var intake = try await CustomerIntake(customers, request, isCaughtUp: isCaughtUp)
+        await intake.confirm(listed.compactMap { rows[$0].customer })
         var strangers: [Int: CustomerRecord] = [:]
         var lost: [CustomerID: [ListedCustomer]] = [:]
         var owners: [CustomerID: CustomerRecord] = [:]
-        for row in listed {
-            guard let customer = row.customer, let owner = owner(of: row.number, known: &owners) else { continue }
+        var recognized: (row: Int, id: CustomerID)?
+        for place in listed {
+            let row: NumberImportRow = rows[place]
+            // A customer's rows usually follow each other.
+            if let (last, id) = recognized, present[place] == id, row.customer == rows[last].customer,
+                row.keepsCustomer == rows[last].keepsCustomer
+            {
+                described[row.line] = .success(id)
+                continue
+            }
+            guard let customer = row.customer, let owner = owner(present[place], known: &owners) else { continue }
             if owner.name.isSealed {
                 refused[row.line] = records.refusal(ofReading: owner.name)
                 if refused[row.line] == nil, row.state != .aging { lost[owner.id, default: []].append(customer) }
             } else if await intake.recognize(customer, as: owner, mayRename: !row.keepsCustomer) {
-                described[row.line] = .success(owner.id)
+                (described[row.line], recognized) = (.success(owner.id), (place, owner.id))
             } else {
                 strangers[row.line] = owner
             }
         }
         for (id, rows) in lost.sorted(by: { $0.key.code < $1.key.code }) { intake.restore(id, from: rows) }
-        for row in listed {
+        for row in listed.lazy.map({ rows[$0] }) {
             guard let customer = row.customer else { continue }
             if !row.keepsCustomer, row.state != .aging { updates[row.line] = customer }
             guard described[row.line] == nil else { continue }
@@ -72,11 +87,8 @@ struct ImportedCustomers {
 
     private var records: Records { customers.records }
 
-    /// A lagging node can miss the number's customer, and then imports the row as it is written.
-    private func owner(of number: TelephoneNumber, known: inout [CustomerID: CustomerRecord]) -> CustomerRecord? {
-        guard let content = records.stored.local(RegisterKeys.key(number))?.version.content,
-            let id = (try? RecordCodec.decodeListing(content))?.customer
-        else { return nil }
+    private func owner(_ id: CustomerID?, known: inout [CustomerID: CustomerRecord]) -> CustomerRecord? {
+        guard let id else { return nil }
         if known[id] == nil, customers.denial(of: request.caller, id) == nil {
             known[id] = customers.local(id).flatMap { $0.record.isRemoved ? nil : $0.record }
         }

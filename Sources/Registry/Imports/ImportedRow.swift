@@ -30,7 +30,13 @@ final class ImportedRow: Sendable {
     private static let outdated =
         "is outdated: the row would undo a later change to the number; export again, or clear this cell"
 
-    init(_ row: NumberImportRow, _ allocate: AllocateNumber, isBarredFromPool: Bool, _ records: Records) async {
+    init(
+        _ row: NumberImportRow,
+        _ allocate: AllocateNumber,
+        isBarredFromPool: Bool,
+        version present: UInt64?,
+        _ records: Records
+    ) async {
         let aging = row.state == .aging ? records.tables.aging(of: row.number) : nil
         (self.row, self.isBarredFromPool, isDryRun) = (row, isBarredFromPool, records.isDryRun)
         sync = SyncNumber(
@@ -39,13 +45,11 @@ final class ImportedRow: Sendable {
             disconnectedAt: row.disconnectedAt,
             aging: aging ?? allocate.policy.aging
         )
-        guard let version = row.version, case let key = RegisterKeys.key(row.number),
-            version < records.stored.local(key)?.version.number ?? 0
-        else {
+        guard let version = row.version, version < present ?? 0 else {
             exported = nil
             return
         }
-        exported = await records.registers.history(key, version...version).first.flatMap {
+        exported = await records.registers.history(RegisterKeys.key(row.number), version...version).first.flatMap {
             NumberRecord(content: $0.content)
         }
     }
@@ -53,10 +57,10 @@ final class ImportedRow: Sendable {
     var line: Int { row.line }
 
     /// Whether the row can take a number from the open pool, as far as this node knows.
-    func mayAllocate(in records: Records) -> Bool {
+    func mayAllocate(isKnown: Bool) -> Bool {
         guard !isBarredFromPool else { return false }
         guard row.state == .aging else { return row.state != .administrative }
-        return records.stored.local(RegisterKeys.key(row.number)) == nil && sync.allocate.refusalWithoutRecord == nil
+        return !isKnown && sync.allocate.refusalWithoutRecord == nil
     }
 
     /// Returns the command that writes the row's next step.
@@ -124,11 +128,7 @@ final class ImportedRow: Sendable {
         if case .written = answer { progress.withLock(\.hasNextStep) } else { false }
     }
 
-    func isAccepted(_ answer: BulkAnswer<NumberRecord>) -> Bool {
-        answer.failure == nil
-    }
-
-    func note(_ answer: BulkAnswer<NumberRecord>, in report: inout ImportReport) {
+    func note(_ answer: BulkAnswer<NumberRecord>, in report: inout ImportReport, _ records: Records) {
         var progress = progress.withLock { $0 }
         switch answer {
         case .written:
@@ -140,14 +140,29 @@ final class ImportedRow: Sendable {
             // The answer to the first attempt may have been lost.
             if progress.overwrite == nil, sync.hasReleased(entry.record) { report.released.append(row.number) }
         case .other(.failure(.rejected(.notAssigned))) where row.state == .aging: report.unchanged += 1
-        case .other(.failure(let failure)): report.note(failure: failure, line: line)
+        case .other(.failure(let failure)):
+            // Billing often starts before the port.
+            if failure.refusal != nil, let date = portInDate(records) {
+                report.portDates.append(date)
+            } else {
+                report.note(failure: failure, line: line)
+            }
         }
         // Only the number's carrier may know about its customers.
-        if isAccepted(answer), progress.lacksCustomer, row.hasCustomerColumn,
+        if answer.failure == nil, progress.lacksCustomer, row.hasCustomerColumn,
             sync.allocate.context.caller.isCarrier(sync.allocate.ocn)
         {
             report.withoutCustomer += 1
         }
+    }
+
+    /// When the row's carrier gets the number by a port that the other carrier has agreed to.
+    private func portInDate(_ records: Records) -> Timestamp? {
+        let record = records.local(RegisterKeys.key(row.number), as: NumberRecord.self)?.record.settled(at: records.now)
+        guard let port = record?.port, port.state == .approved || port.state == .cooling,
+            port.gaining == sync.allocate.ocn, sync.allocate.context.caller.isCarrier(port.gaining)
+        else { return nil }
+        return port.dueAt
     }
 }
 

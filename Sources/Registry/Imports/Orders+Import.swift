@@ -1,16 +1,18 @@
 import Numbering
+import Paxos
+import Replication
 import Wire
 
 extension Orders {
     private typealias OpenRow = (row: ImportedRow, item: Item)
+    private typealias AnsweredRow = (row: ImportedRow, answer: BulkAnswer<NumberRecord>)
 
     /// Gives numbers the states, fields and customers of their rows. No two rows have the same `line` or number.
     ///
     /// Rows that match the existing records change nothing, so it is safe to repeat an import.
     ///
-    /// With `listsOverwrites`, the report has the old and new values of each update. For a preview, set it and call this
-    /// method on `Registry.dryRun()`.
-    package func importNumbers(_ rows: [NumberImportRow], listsOverwrites: Bool = false, _ request: RegistryRequest)
+    /// In a dry run, the report has the old and new values of each update. Set `isCaughtUp` after `catchUpForImport`.
+    package func importNumbers(_ rows: [NumberImportRow], isCaughtUp: Bool = false, _ request: RegistryRequest)
         async throws(RequestFailure) -> ImportReport
     {
         try records.authorize(.importNumbers, caller: request.caller, resource: .init(ocn: request.caller.ocn))
@@ -21,21 +23,31 @@ extension Orders {
             rows.compactMap(\.changes.alternativeProvider)
         )
         return try await records.deciding(confirming: doubts.union(poolDoubts)) { () async throws(RequestFailure) in
-            try await write(rows, listsOverwrites: listsOverwrites, request)
+            try await write(rows, isCaughtUp: isCaughtUp, request)
         }
     }
 
-    private func write(_ rows: [NumberImportRow], listsOverwrites: Bool, _ request: RegistryRequest)
+    private func write(_ rows: [NumberImportRow], isCaughtUp: Bool, _ request: RegistryRequest)
         async throws(RequestFailure) -> ImportReport
     {
-        let customers = try await ImportedCustomers(rows, numbers.customers, request)
+        let keys: [RegisterKey] = rows.map { RegisterKeys.key($0.number) }
+        let stored: [Accepted?] = await records.registers.reading { $0.registers(keys) }
+        let known: [Versioned<NumberRecord>?] = stored.map { $0.flatMap { try? Versioned($0.version) } }
+        let owners: [CustomerID?] = known.map { $0?.record.customer }
+        let customers = try await ImportedCustomers(
+            rows,
+            owners: owners,
+            numbers.customers,
+            isCaughtUp: isCaughtUp,
+            request
+        )
         var report = ImportReport()
         if records.isDryRun {
             report.warnings = records.warnings(
                 aboutPrivateDataOf: rows.filter(\.needsCompanyKey).compactMap { $0.ocn ?? request.caller.ocn }
             )
         }
-        var open = await prepare(rows, customers, request, &report)
+        var (open, answered) = await prepare(rows, known, isExact: isCaughtUp, customers, request, &report)
         for (index, item) in await counted(open.map(\.item)).enumerated() { open[index].item = item }
         let ready = open.filter { $0.item.earlyOutcome == nil }
         var stopped = await customers.add(for: ready.map { ($0.row.line, $0.item.command) }, noting: &report)
@@ -47,18 +59,21 @@ extension Orders {
         report.problems += stopped.map { ImportReport.RowFailure(line: $0, reason: $1) }
         open.removeAll { stopped[$0.row.line] != nil }
         let answers = await run(open, noting: &report)
-        let accepted = zip(open, answers).filter { $0.row.isAccepted($1) }.map(\.0.row.line)
-        let unfinished = await customers.update(for: accepted, noting: &report)
         for ((row, item), answer) in zip(open, answers) {
+            answered.append((row, answer))
+            if !answer.mayBeWritten, let ocn = item.countedFor { await numbers.refund(1, to: ocn) }
+        }
+        let accepted = answered.filter { $0.answer.failure == nil }.map(\.row.line).sorted()
+        let unfinished = await customers.update(for: accepted, noting: &report)
+        for (row, answer) in answered {
             if unfinished.contains(row.line) {
                 report.problems.append(.init(line: row.line, reason: .unknown))
             } else {
-                row.note(answer, in: &report)
+                row.note(answer, in: &report, records)
             }
-            if !answer.mayBeWritten, let ocn = item.countedFor { await numbers.refund(1, to: ocn) }
         }
-        report.overwrites = listsOverwrites ? report.overwrites.map(customers.naming) : []
-        if !records.isDryRun, !report.released.isEmpty { report.releasedBy = request.id.undoableImport }
+        report.overwrites = records.isDryRun ? report.overwrites.map(customers.naming) : []
+        if !records.isDryRun, !report.released.isEmpty { report.releasedBy = request.id }
         for (index, problem) in report.problems.enumerated() {
             if case .rejected(let refusal) = problem.reason { report.problems[index].advice = Self.advice(on: refusal) }
         }
@@ -77,26 +92,28 @@ extension Orders {
         }
     }
 
-    /// Returns the rows that need a consensus round, and reports the others.
+    /// Returns the rows that need a consensus round, and those that an exact local copy already matches. It reports the
+    /// rows that are refused.
     private func prepare(
         _ rows: [NumberImportRow],
+        _ known: [Versioned<NumberRecord>?],
+        isExact: Bool,
         _ customers: ImportedCustomers,
         _ request: RegistryRequest,
         _ report: inout ImportReport
-    ) async -> [OpenRow] {
+    ) async -> ([OpenRow], [AnsweredRow]) {
         let context = records.context(request)
         var facts: [BlockPrefix: CodeFacts] = [:]
         var rules: [TelephoneNumber?: LRNRule] = [:]
         var pool = OpenPoolGuard(records)
-        var open: [OpenRow] = []
-        for row in rows {
-            let key = RegisterKeys.key(row.number)
+        var (open, matching): ([OpenRow], [AnsweredRow]) = ([], [])
+        for (row, entry) in zip(rows, known) {
             do throws(Refusal) {
                 guard let ocn = row.ocn ?? request.caller.ocn else {
                     // An administrator's export has the numbers that the registry itself holds.
-                    guard let known = records.local(key, as: NumberRecord.self)?.record, known.ocn == nil,
-                        known.state == row.state
-                    else { throw .field(.missingOCN) }
+                    guard let record = entry?.record, record.ocn == nil, record.state == row.state else {
+                        throw .field(.missingOCN)
+                    }
                     report.unchanged += 1
                     continue
                 }
@@ -109,18 +126,28 @@ extension Orders {
                     context: context,
                     facts: numbers.facts(about: row.number, knowing: &facts)
                 )
+                let isBarred = await pool.bars(row.number, facts: allocate.facts, for: ocn)
+                let imported = await ImportedRow(
+                    row,
+                    allocate,
+                    isBarredFromPool: isBarred,
+                    version: entry?.version,
+                    records
+                )
+                if isExact, let entry, let same = records.localReplay(of: imported.command(obeying: nil), on: entry) {
+                    matching.append((imported, .other(.success(same))))
+                    continue
+                }
                 // A row that the numbering plan or the reference tables refuse needs no consensus round, unless the carrier
                 // may already hold the number.
                 let refusal = row.state == .aging ? nil : numbers.earlyRefusal(allocate)
-                if let refusal, records.stored.local(key) == nil { throw refusal }
+                if let refusal, records.stored.local(RegisterKeys.key(row.number)) == nil { throw refusal }
                 if let lrn = changes.routingNumber, rules[lrn] == nil {
                     rules[lrn] = await numbers.routes.rule(for: lrn, at: request.caller.carrier, routing: row.number)
                 }
-                let isBarred = await pool.bars(row.number, facts: allocate.facts, for: ocn)
-                let imported = await ImportedRow(row, allocate, isBarredFromPool: isBarred, records)
                 // A row whose allocation is refused must not use any quota, especially not another carrier's quota.
                 let payer =
-                    refusal == nil && imported.mayAllocate(in: records)
+                    refusal == nil && imported.mayAllocate(isKnown: entry != nil)
                     ? numbers.quotaHolder(row.number, ocn, allocate.facts, context) : nil
                 open.append(
                     (
@@ -136,7 +163,7 @@ extension Orders {
                 report.problems.append(.init(line: row.line, reason: .rejected(error)))
             }
         }
-        return open
+        return (open, matching)
     }
 
     /// Runs the rows' first steps together, then their second steps, and so on.

@@ -22,7 +22,7 @@ public struct InventoryRow: Sendable {
 
     /// Whether this row replaces an earlier row for the same number. Only an NPAC file can list a number's successive
     /// changes.
-    fileprivate func supersedes(_ earlier: InventoryRow) -> Bool {
+    package func supersedes(_ earlier: InventoryRow) -> Bool {
         guard entry.npac != nil else { return false }
         guard let since = entry.since, let other = earlier.entry.since else {
             // A deletion without a timestamp applies only to the NPAC subscription version that the deletion names.
@@ -34,16 +34,14 @@ public struct InventoryRow: Sendable {
 }
 
 /// The result of migrating part of an inventory.
-public struct InventoryMigrationReport: Sendable {
-    public var rows = ImportReport()
-    /// Counts of the processed numbers by their current state or, in a dry run, by the state that they would have.
-    public var standing = NumberCounts()
+private struct InventoryMigrationReport {
+    var rows = ImportReport()
     /// A ported number that arrives without a route loses none, but its calls fail all the same.
-    fileprivate var unrouted = RouteFindings()
+    var unrouted = RouteFindings()
 }
 
 extension Orders {
-    /// Migrates numbers from another system's inventory. Each number is decided independently.
+    /// Migrates numbers from another system's inventory. No two rows have the same number.
     ///
     /// Rows that match the existing records change nothing, so it is safe to repeat a migration.
     ///
@@ -54,7 +52,7 @@ extension Orders {
         from source: String?,
         isDryRun: Bool,
         _ request: RegistryRequest
-    ) async throws(RequestFailure) -> InventoryMigrationReport {
+    ) async throws(RequestFailure) -> ImportReport {
         try records.authorize(.takeOverNumber, caller: request.caller, resource: .common)
         let doubts = numbers.doubts(
             about: rows.lazy.map { ($0.number, $0.ocn) },
@@ -86,7 +84,7 @@ extension Orders {
             await watch.observing { watch.note(report.unrouted) }
             report.rows.note(watch, isDryRun: isDryRun)
             report.rows.problems.sort { $0.line < $1.line }
-            return report
+            return report.rows
         }
     }
 
@@ -103,18 +101,10 @@ extension Orders {
         context: CommandContext,
         _ report: inout ImportReport
     ) -> [MigrationItem] {
-        var chosen: [TelephoneNumber: Int] = [:]
-        for (index, row) in rows.enumerated() where chosen[row.number].map({ row.supersedes(rows[$0]) }) ?? true {
-            chosen[row.number] = index
-        }
         var facts: [BlockPrefix: CodeFacts] = [:]
         var items: [MigrationItem] = []
         items.reserveCapacity(rows.count)
-        for (index, row) in rows.enumerated() {
-            if let other = chosen[row.number], other != index {
-                report.problems.append(.init(line: row.line, reason: .duplicate(of: rows[other].line)))
-                continue
-            }
+        for row in rows {
             let sealed = records.refusalOfPrivateData(of: row.ocn).flatMap {
                 row.entry.changes.needsCompanyKey ? $0 : nil
             }
@@ -165,9 +155,9 @@ extension Orders {
             report.unrouted.effects[record.number] = .init(cause: item.line, warning: .noRoute)
         }
         if item.isDeletion, record.isAvailable(at: records.now) {
-            report.standing.add(.init(ocn: nil, state: .available))
+            report.rows.standing.add(.init(ocn: nil, state: .available))
         } else {
-            report.standing.add(record, at: records.now)
+            report.rows.standing.add(record, at: records.now)
         }
     }
 

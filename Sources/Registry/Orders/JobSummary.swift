@@ -6,73 +6,76 @@ import Replication
 /// A background order's summary comes from its job. The others have no job, so their summary is a record of its own,
 /// stored and erased like a job. A summary names the fields that an order set, but not their values.
 public struct JobSummary: Equatable, Sendable {
-    /// The kinds of imports. For an order, `kind` is its operation.
-    public enum Import: String, CaseIterable, Sendable {
-        case numbers = "import"
-        case blocks = "block-import"
-        case migration
-    }
-
     public let id: RequestID
+    /// An order's operation, or an `ImportKind.jobName`.
     public let kind: String
     /// The account or API key that started the job.
     public let actor: String
     /// The carrier of a job that a system administrator sees, if it is another's.
     package private(set) var carrier: OCN?
     public let createdAt: Timestamp
-    public internal(set) var updatedAt: Timestamp
+    public package(set) var updatedAt: Timestamp
     public internal(set) var fields: [String] = []
     public internal(set) var step = OrderJob.Step.done
     /// Whether there is an `OrderJob` with this ID, which has the result for each number.
     public internal(set) var isBackground = false
-    public internal(set) var isDryRun = false
-    public internal(set) var total = 0
-    public internal(set) var position = 0
+    public package(set) var isDryRun = false
+    public package(set) var total = 0
+    public package(set) var position = 0
     /// The count of numbers or rows that were changed, or that a dry run would change.
-    public internal(set) var done = 0
-    public internal(set) var rejected = 0
-    /// How many rows of an import's file have not arrived, or `nil` if its client doesn't say.
-    public internal(set) var remaining: Int?
-
+    public package(set) var done = 0
+    public package(set) var rejected = 0
+    /// `nil` for an order.
+    package var importState: ImportState?
+    package var file: String?
+    /// The node that has an import's file and report.
+    package var node: UInt16?
     /// How many numbers an import released.
-    package internal(set) var released = 0
+    package var released = 0
     /// The lines and reasons of an import's first rejected rows, without their values.
-    package internal(set) var reasons: [String] = []
+    package var reasons: [String] = []
     /// A hash of the `Caller.principal` whose list has the job.
     let owner: String
-    /// The latest requests that were counted, so that a retry is not counted again.
-    var requests: [String] = []
     /// See `OrderJob.company`.
     private(set) var company: String?
 
-    static let reasonLimit = 50
+    package static let reasonLimit = 50
     private static let tag = "job-summary 1"
 
     static func owner(_ caller: Caller) -> String { Hexadecimal.hash("jobs of \(caller.principal)", bytes: 8) }
 
     /// The key of a summary that is a record of its own.
-    var key: RegisterKey {
+    var key: RegisterKey { Self.key(id, kind: kind, owner: owner) }
+
+    static func key(_ id: RequestID, kind: String, owner: String) -> RegisterKey {
         RegisterKey(OrderJob.keyPrefix + Hexadecimal.hash("summary \(owner) \(kind) \(id)", bytes: 16))
     }
+
+    package var importKind: ImportKind? { ImportKind.allCases.first { $0.jobName == kind } }
+
+    /// How many rows of an import have not been processed.
+    package var remaining: Int? { importState.map { _ in max(total - position, 0) } }
 
     var isEndedPreview: Bool { isDryRun && step.isEnd }
 
     var content: [UInt8] {
         var lines = JobLines()
         lines.add("job", id.text, kind, actor, owner, step.rawValue, "\(createdAt)", "\(updatedAt)")
-        lines.add("counts", "\(total)", "\(done)", "\(rejected)")
-        if let remaining { lines.add("remaining", "\(remaining)") }
+        lines.add("counts", "\(importState == nil ? total : position)", "\(done)", "\(rejected)")
+        if let importState, let remaining {
+            lines.add("remaining", "\(remaining)")
+            lines.add("import", importState.rawValue, node.map { "\($0)" } ?? "", file ?? "")
+        }
         if released > 0 { lines.add("released", "\(released)") }
         if !reasons.isEmpty { lines.add("reasons", reasons) }
         if let company { lines.add("sealed", company, "\(position)", "\(isDryRun)") }
         lines.add("fields", fields)
-        lines.add("requests", requests)
         return Array((Self.tag + "\n" + lines.text).utf8)
     }
 }
 
 extension JobSummary {
-    init(_ id: RequestID, kind: String, by caller: Caller, at now: Timestamp) {
+    package init(_ id: RequestID, kind: String, by caller: Caller, at now: Timestamp) {
         self.id = id
         self.kind = kind
         actor = caller.actor
@@ -106,11 +109,16 @@ extension JobSummary {
         self.init(id: id, kind: job[1], actor: job[2], createdAt: created, updatedAt: updated, owner: job[3])
         self.step = step
         (total, position, done, rejected) = (counts[0], counts[0], counts[1], counts[2])
-        remaining = lines["remaining"]?.first.flatMap { Int($0) }
+        total += lines["remaining"]?.first.flatMap { Int($0) } ?? 0
+        if let values = lines["import"], values.count >= 3 {
+            (importState, node) = (ImportState(rawValue: values[0]) ?? .failed, UInt16(values[1]))
+            file = values[2].isEmpty ? nil : values[2]
+        } else if importKind != nil {
+            importState = position < total ? .interrupted : .done
+        }
         released = lines["released"]?.first.flatMap { Int($0) } ?? 0
         reasons = lines["reasons"] ?? []
         fields = lines["fields"] ?? []
-        requests = lines["requests"] ?? []
         if let sealed = lines["sealed"], sealed.count >= 3 {
             (company, position, isDryRun, isBackground) = (sealed[0], Int(sealed[1]) ?? 0, sealed[2] == "true", true)
         }

@@ -25,6 +25,8 @@ public struct NumberCounts: Sendable {
         counts[group, default: 0] += 1
     }
 
+    mutating func add(_ other: NumberCounts) { counts.merge(other.counts, uniquingKeysWith: +) }
+
     /// Counts a number in its current state. An available number belongs to no carrier.
     mutating func add(_ record: NumberRecord, at now: Timestamp) {
         let state = record.effectiveState(at: now)

@@ -20,7 +20,8 @@ extension Orders {
                 let job = JobSummary(content: version.content), RegistryIndex.jobRow(job, key) == row,
                 withPreviews || !job.isEndedPreview
             else { return nil }
-            return caller.hasScope(Order.Operation(rawValue: job.kind)?.permission ?? .importNumbers) ? job : nil
+            let operation = Order.Operation(rawValue: job.kind)?.permission ?? .importNumbers
+            return caller.hasScope(operation) ? noticingSilence(job) : nil
         }
         let next = rows.count > limit ? String(decoding: rows[limit - 1].dropFirst(prefix.count), as: UTF8.self) : nil
         let others = cursor == nil ? await foreignJobs(for: caller).map { JobSummary($0.job.foreign($0.key)) } : []
@@ -57,44 +58,6 @@ extension Orders {
         }
     }
 
-    /// Adds one chunk of an import. `remaining` is the number of rows after this chunk, if the client knows it.
-    public func note(
-        _ kind: JobSummary.Import,
-        _ report: ImportReport,
-        unread: Int,
-        remaining: Int? = nil,
-        reasons: [String] = [],
-        _ request: RegistryRequest
-    ) async {
-        var chunk = JobSummary(request.id.wholeImport, kind: kind.rawValue, by: request.caller, at: records.now)
-        // Undecided rows are sent again under the same request ID, and are counted then.
-        chunk.rejected =
-            unread
-            + report.problems.count {
-                switch $0.reason {
-                case .unknown, .unavailable: false
-                default: true
-                }
-            }
-        (chunk.done, chunk.remaining) = (report.changed, remaining)
-        chunk.released = report.releasedBy == chunk.id ? report.released.count : 0
-        chunk.reasons = Array(reasons.prefix(JobSummary.reasonLimit))
-        chunk.total = report.changed + report.unchanged + chunk.rejected
-        chunk.requests = [Hexadecimal.hash("\(request.id) \(chunk.total)", bytes: 4)]
-        await write(chunk) { [chunk] known in
-            guard !known.requests.contains(chunk.requests[0]) else { return known }
-            var sum = known
-            (sum.total, sum.done) = (known.total + chunk.total, known.done + chunk.done)
-            sum.rejected += chunk.rejected
-            sum.released += chunk.released
-            sum.reasons = Array((known.reasons + chunk.reasons).prefix(JobSummary.reasonLimit))
-            sum.remaining = [known.remaining, chunk.remaining].compactMap(\.self).min()
-            sum.requests = known.requests.suffix(31) + chunk.requests
-            sum.updatedAt = chunk.updatedAt
-            return sum
-        }
-    }
-
     /// Adds to the list in the background, so that a response does not wait for it.
     public func noteLater(_ note: @escaping @Sendable (Orders) async -> Void) {
         notesInFlight.add(1, ordering: .relaxed)
@@ -109,7 +72,7 @@ extension Orders {
     public var isIdle: Bool { !scheduler.isRunning(jobs) && notesInFlight.load(ordering: .acquiring) == 0 }
 
     /// Stores a summary or merges it into the stored one. The work itself is already done, so a failure is not reported.
-    private func write(_ job: JobSummary, merge: @escaping @Sendable (JobSummary) -> JobSummary) async {
+    func write(_ job: JobSummary, merge: @escaping @Sendable (JobSummary) -> JobSummary) async {
         guard !records.isDryRun else { return }
         _ = try? await records.update(job.key) { base in
             guard let base else { return job.content }

@@ -152,6 +152,14 @@ extension Records {
         }
     }
 
+    /// Returns a command's answer if it would leave this version as it is. That answer is exact if this node has caught
+    /// up with a majority since the request arrived, because the version was then the latest at some moment in between.
+    func localReplay<Record>(of command: Command<Record>, on entry: Versioned<Record>) -> Versioned<Record>? {
+        let guarded: Command<Record> = Record.guarding(restricted(command), at: now)
+        guard case .repeated(let record, _) = guarded.decide(entry.record, entry.version) else { return nil }
+        return Versioned(record, version: entry.version, isReplay: true)
+    }
+
     /// Returns the latest version in the local replica, or `nil` if it is missing or unreadable.
     func local<Record: StoredRecord>(_ key: RegisterKey, as type: Record.Type = Record.self) -> Versioned<Record>? {
         registers.local(key).flatMap { try? Versioned($0.version) }

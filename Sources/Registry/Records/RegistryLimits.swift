@@ -33,8 +33,6 @@ public struct RegistryLimits: Hashable, Sendable {
     package var mergerHeartbeat: Duration = .seconds(2)
     /// The delay between successive nodes' turns at background work that is due, in milliseconds.
     public var takeoverDelay: Int64 = 1_500
-    /// The maximum number of rows in one chunk of an import.
-    public var importRows = 20_000
     /// The maximum count of a customer's numbers that one request can cover when it sets a PIN, stops ports, or sets or
     /// removes locks.
     public var customerNumbersPerRequest = 20_000

@@ -16,6 +16,14 @@ package struct RouteWarning: Sendable {
         (self.kind, self.count, self.example) = (kind, count, example)
     }
 
+    /// Sums the warnings of each kind.
+    package static func merged(_ warnings: [RouteWarning]) -> [RouteWarning] {
+        Kind.allCases.compactMap { kind in
+            let same: [RouteWarning] = warnings.filter { $0.kind == kind }
+            return same.first.map { RouteWarning(kind, count: same.reduce(0) { $0 + $1.count }, example: $0.example) }
+        }
+    }
+
     /// `written` formats a number.
     package func detail(_ written: (TelephoneNumber) -> String = { "\($0)" }) -> String {
         let numbers =

@@ -152,25 +152,4 @@ struct BlockListTests {
         #expect(entries.map { $0.routingNumber?.description } == ["+12125550000", nil])
         #expect(try Self.read("npa-nxx,ocn,lrn\n238-310,555A,12") == ["lrn '12'"])
     }
-
-    @Test("A parsed row round-trips through the headerless format")
-    func fields() throws {
-        let table = try ListTable<BlockList>(
-            Array("NPA-NXX,OCN,Category\n238-310-4,555b,L Reseller\n238-311,555A,\n".utf8)
-        )
-        let entries = table.records.compactMap { record -> BlockList.Entry? in
-            if case .entry(let entry) = table.list.read(record) { entry } else { nil }
-        }
-        #expect(entries.map(\.fields) == [["238", "310", "4", "555B", "L RESELLER"], ["238", "311", "", "555A", ""]])
-        let again = try ListTable<BlockList>(
-            Array(entries.map { $0.fields.joined(separator: ",") }.joined(separator: "\n").utf8)
-        )
-        #expect(again.records.count == 2)
-        for (record, entry) in zip(again.records, entries) {
-            guard case .entry(entry) = again.list.read(record) else {
-                Issue.record("\(record)")
-                continue
-            }
-        }
-    }
 }

@@ -31,7 +31,7 @@ struct InventoryListTests {
         #expect(first.number == "(238) 555-0101" && first.ocn == OCN("555A"))
         #expect(first.entry.state == .assigned && first.entry.since == Self.time("2019-03-05T14:22:11Z"))
         #expect(first.entry.portedFrom == OCN("555B") && first.entry.locks == [.carrierPort])
-        let texts = Dictionary(uniqueKeysWithValues: zip(first.columns, first.fields))
+        let texts = Dictionary(uniqueKeysWithValues: first.entry.changes.edits.map { ($0.field.name, $0.text) })
         #expect(texts["reference"] == "C-17" && texts["cnam"] == "ANNA")
         if case .nothing = rows[1] {} else { Issue.record("a number that was ported out is another carrier's") }
         let last = try #require(Self.entry(rows.last))
@@ -51,15 +51,10 @@ struct InventoryListTests {
         )
         #expect(list.unusedColumns.contains("class_dpc") && !list.unusedColumns.contains("lrn"))
         let first = try #require(Self.entry(rows.first))
-        #expect(first.columns.last == "routingNumber" && first.fields.last == "2385550000")
+        #expect(first.entry.changes.edits.map(\.text) == ["2385550000"])
         #expect(first.number == "2385550101" && first.ocn == OCN("555A") && first.entry.isPorted)
         #expect(first.entry.since == Self.time("2024-01-31T12:00:05Z"))
         #expect(rows.map { Self.entry($0)?.entry.npac?.reason } == [.new, .deleted, .modified])
-        // The command line sends each row to a node in this form.
-        for entry in rows.compactMap(Self.entry) {
-            let sent = [entry.columns, entry.fields].map { $0.joined(separator: ",") }.joined(separator: "\n")
-            #expect(Self.entry(try Self.read(sent).rows.first) == entry)
-        }
     }
 
     @Test("An NPAC file can have optional fields and comment lines, and its invalid rows are named")
@@ -149,33 +144,5 @@ struct InventoryListTests {
         )
         #expect(try read("3/5/2019", "4/4/2019") == [nil, Self.time("2019-04-04")])
         #expect(try read("3/5/2019", "31/3/2019", "3/31/2019") == [nil, nil, nil])
-    }
-
-    @Test("A parsed row round-trips through its text form", arguments: 0..<84)
-    func roundTrip(place: Int) throws {
-        func pick<Value>(_ values: [Value]) -> Value { values[place % values.count] }
-        let carriers = [nil, OCN("555A"), OCN("555B")]
-        let times = [nil, Self.time("2019-03-05"), Timestamp(millisecondsSinceEpoch: 1_700_000_000_123), nil]
-        let entry = InventoryEntry(
-            state: pick(NumberState.allCases.filter { $0 != .available }),
-            stateUntil: pick(times.reversed()),
-            since: pick(times),
-            isPorted: place.isMultiple(of: 2),
-            portedFrom: pick(carriers.reversed()),
-            originalOCN: pick(carriers),
-            locks: pick([nil, [], [.carrierPort, .registryUpdate]]),
-            changes: try NumberChanges(
-                [
-                    "cnam": pick(["", "ANNA, B"]), "notes": "x\ny",
-                    "reference": pick(["", "=1+1", "a \"b\", c", "+7"]),
-                ],
-                plan: .northAmerica
-            )
-        )
-        let row = InventoryList.Entry(number: "+12385550101", ocn: pick(carriers), entry: entry)
-        var writer = CSVWriter()
-        writer.write(row.columns)
-        writer.write(row.fields)
-        #expect(Self.entry(try Self.read(String(decoding: writer.bytes, as: UTF8.self)).rows.first) == row)
     }
 }

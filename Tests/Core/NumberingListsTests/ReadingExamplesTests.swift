@@ -1,3 +1,4 @@
+import Formats
 import Numbering
 import NumberingLists
 import Testing
@@ -9,7 +10,10 @@ struct ReadingExamplesTests {
         _ lines: [String],
         _ mapping: ColumnMapping = ColumnMapping()
     ) throws -> [String] {
-        try ListTable<List>(Array(lines.joined(separator: "\n").utf8), mapping: mapping).examples.all.map {
+        let rows = TableRows(Array(lines.joined(separator: "\n").utf8), TableReader(List.vocabulary(mapping)))
+        var reader = try ListReader<List>(rows, limit: .rows(1_000_000), mapping: mapping)
+        while try reader.next() != nil {}
+        return reader.examples.all.map {
             "\($0.line): \($0.written) is \($0.result)"
         }
     }

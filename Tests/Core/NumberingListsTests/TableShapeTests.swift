@@ -1,3 +1,4 @@
+import Formats
 import Numbering
 import NumberingLists
 import Testing
@@ -44,7 +45,7 @@ struct TableShapeTests {
         }
         #expect(problem?.description.contains("disconnect date may say when service ended") == true)
         let table = try ListTable<NumberList>(text, mapping: Self.mapping(["1=number", "2=disconnect_date"]))
-        #expect(table.headingLine == 1 && table.list.fields == [.number, .routingNumber])
+        #expect(table.records.first?.line == 2 && table.list.fields == [.number, .routingNumber])
     }
 
     @Test(
@@ -53,7 +54,7 @@ struct TableShapeTests {
     )
     func noHeader(text: String) throws {
         let table = try ListTable<NumberList>(Array(text.utf8), mapping: Self.mapping(["3=number"]))
-        #expect(table.headingLine == nil && table.records.count == 2)
+        #expect(table.records.map(\.line) == [1, 2])
     }
 
     @Test("An import rejects a row whose cells a stray delimiter has shifted")

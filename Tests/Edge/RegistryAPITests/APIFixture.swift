@@ -45,6 +45,7 @@ struct APIFixture: Sendable {
         streams: StreamSettings,
         cluster: String = "",
         orderQueue: RequestQueue? = nil,
+        imports: ImportJobs = ImportJobs(),
         log: any LogHandler = SwiftLogNoOpLogHandler(),
         onReading: @escaping @Sendable () -> Void = {}
     ) {
@@ -56,7 +57,7 @@ struct APIFixture: Sendable {
             onReading()
             return numbering()
         }
-        configuration.streams = streams
+        (configuration.streams, configuration.imports) = (streams, imports)
         configuration.cluster = cluster
         if let orderQueue { configuration.orderQueue = orderQueue }
         let responder = RegistryAPI.responder(registry: registry, configuration: configuration)

@@ -203,10 +203,10 @@ struct BillingSyncTests {
         )
     }
 
-    @Test("A spare line is counted as a released client expects")
+    @Test("A spare line has nothing to import")
     func spare() async throws {
         let reply = try await api.sync("number,state\n\(one),spare")
-        #expect(reply["rows"] == 1 && reply["unchanged"] == 1 && reply.text.contains("nothing to import"))
+        #expect(reply["rows"] == 1 && reply["noHolder"] == 1 && reply["unchanged"] == 0)
     }
 
     @Test("Rows that disagree about an email address are refused, unless customers are kept as they are")

@@ -95,7 +95,7 @@ struct BillingYearTests {
                 if real.rejectedLines.contains(index + 2) {
                     try #require(old == new && Self.mayReject(line, old, owner), "line \(index + 2) of \(context)")
                 } else {
-                    try #require(Self.matches(line, billing, new, owner), "line \(index + 2) of \(context)")
+                    try #require(Self.matches(line, billing, new, owner, after: old), "line \(index + 2) of \(context)")
                 }
             }
             let again = try await api.sync(file)
@@ -106,7 +106,13 @@ struct BillingYearTests {
         }
     }
 
-    private static func matches(_ line: Billing.Line, _ billing: Billing, _ number: JSONValue?, _ owner: JSONValue?)
+    private static func matches(
+        _ line: Billing.Line,
+        _ billing: Billing,
+        _ number: JSONValue?,
+        _ owner: JSONValue?,
+        after old: JSONValue?
+    )
         -> Bool
     {
         let (wanted, state, customer) = (
@@ -118,7 +124,10 @@ struct BillingYearTests {
             state, number?["cnam"]?.string ?? "", owner?["reference"]?.string, owner?["name"]?.string,
             owner?["contact"]?["mail"]?.string,
         ]
-        return found == [wanted, line.callerName, "A\(line.account)", customer.name, customer.mail]
+        let isKept = wanted == "assigned" && old?["state"] == "intermediate"
+        return found == [
+            isKept ? "intermediate" : wanted, line.callerName, "A\(line.account)", customer.name, customer.mail,
+        ]
     }
 
     /// Rejecting every row must not pass. Only a step that takes a release or a reclaim by hand may be refused.

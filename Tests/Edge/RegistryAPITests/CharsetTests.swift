@@ -11,17 +11,17 @@ struct CharsetTests {
     /// The last line has a name in Windows-1251.
     private static let file: [UInt8] = Array((rows + "+12122200999,").utf8) + [0xC8, 0xE2, 0xE0, 0xED, 0x0A]
 
-    private func send(_ bytes: [UInt8], as type: String, query: String = "", to api: APIFixture) async throws -> Reply {
+    private func send(_ bytes: [UInt8], as type: String, to api: APIFixture) async throws -> Reply {
         let headers: HTTPFields = [.authorization: "Bearer " + api.core.verizonToken, .contentType: type]
-        return try await api.ask(.post, "/v1/numbers/import" + query, bytes: bytes, headers: headers)
+        return try await api.ask(.post, "/v1/numbers/import", bytes: bytes, headers: headers)
     }
 
     @Test("An invalid byte is refused with its line and both cures, and no row is written")
     func invalid() async throws {
         let api = try await APIFixture()
-        let reply = try await send(Self.file, as: "text/csv", query: "?firstLine=1001", to: api)
-        #expect(reply.code == "malformed-csv" && reply["line"]?.integer == 1_302)
-        for words in ["line 1302 is not valid UTF-8", "CSV UTF-8", "workbook", "charset="] {
+        let reply = try await send(Self.file, as: "text/csv", to: api)
+        #expect(reply.code == "malformed-csv" && reply["line"]?.integer == 302)
+        for words in ["line 302 is not valid UTF-8", "CSV UTF-8", "workbook", "charset="] {
             #expect(reply.text.contains(words), "\(reply.text)")
         }
         let unknown = try await send(Self.file, as: "text/csv; charset=klingon", to: api)

@@ -90,9 +90,8 @@ struct ImportSafetyTests {
     func uniformStatus() async throws {
         let api = try await APIFixture()
         let file = "number,Status\n2122200100,W\n2122200101,W"
-        #expect(try await load(file, api, "?unknownColumns=ignore&firstLine=5001").status == 422)
-        #expect(try await load(file + "\n2122200102,D", api, "?unknownColumns=ignore").status == 422)
         #expect(try await load(file, api, "?unknownColumns=ignore").status == 422)
+        #expect(try await load(file + "\n2122200102,D", api, "?unknownColumns=ignore").status == 422)
         let reply = try await load(file, api, "?columns=Status%3Dstate&statuses=W%3Dassigned")
         #expect(reply["changed"]?.integer == 2 && reply["warnings"] == nil)
     }

@@ -60,11 +60,10 @@ struct OverloadTests {
         expectOverloaded(try await api.ask(.post, "/v1/orders", as: api.core.verizonToken, body))
     }
 
-    @Test("A chunk is turned away whole, even with a rejected row, and uses no quota")
-    func chunk() async throws {
+    @Test("An import waits for the node, and uses its quota once")
+    func imports() async throws {
         let csv = "number\n+12127361000\n+12127361001\n+12127361002\n+12129111000\n"
         refuseWrites()
-        expectOverloaded(try await api.sync(csv))
         #expect(try await api.sync(csv)["changed"] == 3)
     }
 

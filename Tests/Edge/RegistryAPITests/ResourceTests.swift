@@ -119,7 +119,7 @@ struct ResourceTests {
         #expect(inactive.code == "ocn-inactive")
     }
 
-    @Test("A chunk of blocks is imported; malformed rows are named by line and don't stop the rest")
+    @Test("A list of blocks is imported; malformed rows are named by line and don't stop the rest")
     func blockImport() async throws {
         let api = try await APIFixture()
         let csv = """
@@ -138,7 +138,7 @@ struct ResourceTests {
             212,228,,9104,\r
             """
         let token = api.core.administratorToken
-        let path = "/v1/blocks/import?firstLine=1"
+        let path = "/v1/blocks/import"
         let reply = try await api.ask(.post, path, as: token, csv, headers: [.contentType: "text/csv"])
         #expect(reply.status == 200)
         #expect(reply["changed"] == .number("4"), "\(reply.text)")

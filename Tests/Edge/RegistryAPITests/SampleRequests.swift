@@ -52,7 +52,11 @@ struct SampleRequests {
         var headers = HTTPFields()
         if endpoint.traits.contains(.takesCSV) { headers[.contentType] = "text/csv" }
         let method: HTTPRequest.Method = HTTPRequest.Method(endpoint.method.rawValue) ?? .get
-        return try await api.ask(method, path, as: token, body?.replacing("DUE", with: due), headers: headers)
+        let reply = try await api.ask(method, path, as: token, body?.replacing("DUE", with: due), headers: headers)
+        if endpoint.path == "/v1/imports", let job = reply.headers[.location] {
+            try await api.must(.get, job + "?wait=60", as: token)
+        }
+        return reply
     }
 
     private static let unusedID: String = "01a2b017-5bc9-72d5-bbc5-cf99e7e142fc"
@@ -68,12 +72,14 @@ struct SampleRequests {
 
     private static let queries: [String: String] = [
         "/api/2.2/lrn": "?tn=12122200001", "/v1/available": "?areaCode=212",
+        "/v1/imports": "?kind=numbers",
         "/v1/numbers/take-over": "?source=old.csv&ocn=9104",
     ]
 
     private static let bodies: [String: String] = [
         "PATCH /v1/numbers/{number}": #"{"cnam": "ANN"}"#,
         "POST /v1/numbers/lookup": #"{"numbers": ["+12122200001"]}"#,
+        "POST /v1/imports": "number,cnam\n+12122200006,ANN\n",
         "POST /v1/numbers/import": "number,cnam\n+12122200004,ANN\n",
         "POST /v1/numbers/take-over": "TN,Status\n212 220 0005,active\n",
         "POST /v1/numbers/{number}/contact": #"{"mail": "ann@acme.example"}"#,

@@ -68,7 +68,8 @@ struct SnapshotTests {
         let fields = try #require(lines.first).split(separator: "|", omittingEmptySubsequences: false)
         #expect(fields.count == 18)
         #expect(Array(fields[1...3]) == ["2122200001", "3125550000", "073H"])
-        let table = try ListTable<InventoryList>(Array((lines[0] + "\r").utf8))
+        let rows = TableRows(Array((lines[0] + "\r").utf8), TableReader(InventoryList.vocabulary(ColumnMapping())))
+        let table = try ListTable<InventoryList>(unjudged: rows, limit: 1, mapping: ColumnMapping())
         guard case .entry(let row)? = table.records.first.map(table.list.read) else {
             Issue.record("it is no row of an inventory")
             return

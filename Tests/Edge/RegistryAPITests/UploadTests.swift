@@ -83,14 +83,4 @@ struct UploadTests {
             #expect(reply.status == 200 && found == [isMoved], "\(path): \(reply.text)")
         }
     }
-
-    @Test("A range can't multiply a wide row without limit")
-    func wideRange() async throws {
-        let api = try await APIFixture()
-        let empty = String(repeating: ",", count: 998)
-        let csv = "number,cnam\(empty)\n212220XXXX,A\(empty)\n"
-        let headers: HTTPFields = [.contentType: "text/csv"]
-        let reply = try await api.ask(.post, "/v1/numbers/import", as: api.core.verizonToken, csv, headers: headers)
-        #expect(reply.status == 413 && reply.text.contains("at most 4000 rows"), "\(reply.text.prefix(300))")
-    }
 }

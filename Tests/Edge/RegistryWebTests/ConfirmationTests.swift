@@ -12,13 +12,15 @@ import Testing
     private static let reviewed: Set<String> = [
         "/proposals/{id}/approve", "/orders/{id}/undo",
         "/numbers/actions", "/my-numbers/actions", "/orders/{id}/carry-out", "/orders/{id}/cancel",
-        "/import", "/erase", "/mergers", "/policy", "/keys/{id}/revoke", "/ports/new",
+        "/imports/{id}/confirm", "/imports/{id}/cancel", "/erase", "/mergers", "/policy", "/keys/{id}/revoke",
+        "/ports/new",
         "/port-orders/{id}/approve", "/port-orders/{id}/now", "/numbers/{number}/reverse", "/port-orders/{id}/reverse",
     ]
 
     /// Routes that only read, add, restore, or answer a request, and routes that take a password or a code.
     private static let harmless: Set<String> = [
-        "/theme", "/lookup", "/find", "/import/file", "/erase/review", "/mergers/review", "/policy/review",
+        "/theme", "/lookup", "/find", "/import", "/import/upload", "/imports/{id}/preview", "/import/file",
+        "/erase/review", "/mergers/review", "/policy/review",
         "/messages/test", "/experiment/race", "/experiment/cut",
         "/login", "/login/company", "/login/program", "/login/passkey", "/login/recovery", "/logout",
         "/logout-everywhere", "/forgot", "/register", "/me/password", "/me/passkeys", "/me/sessions/{id}/end",

@@ -107,7 +107,7 @@ import Testing
     func readings() async throws {
         let order = try await web.post("/numbers/actions", as: .carrier, ["operation": "lock", "csv": "55 1234 5678"])
         #expect(order.text.contains("read as North America (+1): 55 1234 5678 is +15512345678"))
-        for mode in [[:], ["migrate": "1"]] {
+        for mode in [[:], ["kind": "migration"]] {
             let form = mode.merging(["csv": "number,ocn\n020 7946 0012,9104", "country": "GB"]) { $1 }
             #expect(try await web.post("/import", as: .systemAdministrator, form).text.contains("is +442079460012"))
         }

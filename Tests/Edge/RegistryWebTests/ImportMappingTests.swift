@@ -18,36 +18,41 @@ struct ImportMappingTests {
         }
     }
 
-    @Test("The page tells its script how to mark an import's batches, and which files fit into a form")
-    func scriptValues() async throws {
-        let page = try await web.ask(.get, "/import", as: .carrier).text
-        let mark = try #require(page.firstMatch(of: /data-mark="([^"]*)"/)).1
-        #expect(RequestID("a\(mark)-2000")?.undoableImport.text == "a\(mark)")
-        let largest = try #require(page.firstMatch(of: /data-largest-file="(\d+)"/).flatMap { Int($0.1) })
-        let limit = try #require(page.firstMatch(of: /data-size-limit="(\d+)"/).flatMap { Int($0.1) })
-        #expect(largest == limit)
+    @Test("A column that only looks like a field is offered, and rejects no row")
+    func suggestions() async throws {
+        let file =
+            "TN,Svc Zip,Plan\n"
+            + (10..<20).map { "21222009\($0),10025,\($0 < 19 ? "Wireless" : "Gold")" }.joined(separator: "\n")
+        let preview = try await web.post("/import", as: .carrier, ["csv": file]).text
+        #expect(preview.contains(">10 new<") && preview.contains("look useful: svc zip, plan"))
+        #expect(preview.contains("This looks like: ZIP code.") && preview.contains("This looks like: Line type."))
     }
 
-    @Test("The first preview starts with the guessed columns, and its button imports what was guessed")
-    func guesses() async throws {
-        let file = "Svc ID,Cust Name,Product,Svc Zip,Plan\n212-220-0900,ACME CORP,Wireless,10025,Gold"
-        let preview = try await web.post("/import", as: .carrier, ["csv": file])
-        #expect(preview.status == 200 && !preview.text.contains("Not recognized"))
-        for label in ["Number or range", "Customer", "Line type", "ZIP code"] {
-            #expect(preview.text.contains(">\(label) (guessed)<"), "\(label)")
-        }
-        let mapping = try #require(preview.text.firstRange(of: "id=\"columns\""))
-        #expect(preview.text[..<mapping.lowerBound].contains("Preview of changes"))
-        let guesses = preview.text.matches(of: /name="column" value="([^"]+)"/).map { ("column", String($0.1)) }
-        #expect(guesses.map(\.1) == ["svcid=number", "custname=customer", "product=type", "svczip=location_zip"])
-        // Without a preview, nobody would have seen the guesses.
-        #expect(try await web.post("/import", as: .carrier, ["csv": file, "run": "real"]).status == 422)
+    @Test("A mapping from the console applies to the next file with those headings, there and in the API")
+    func keptMapping() async throws {
+        let (header, key): (String, HTTPFields) = (
+            "TN,Svc Zip,Plan\n", [.authorization: "Bearer " + web.core.verizonToken, .contentType: "text/csv"]
+        )
+        _ = try await web.post(
+            "/import",
+            as: .carrier,
+            ["csv": header + "2122200910,10025,x", "column": "svc zip=location_zip", "run": "real"]
+        )
+        let next = try await web.post("/import", as: .ocnManager, ["csv": header + "2122200911,10027,x"]).text
+        #expect(next.contains("value=\"svc zip=location_zip\" selected"))
+        _ = try await web.ask(
+            .post,
+            "/v1/numbers/import?unknownColumns=ignore",
+            body: header + "2122200912,10027,x",
+            headers: key
+        )
+        #expect(try await web.ask(.get, "/v1/numbers/+12122200912", headers: key).text.contains("\"10027\""))
     }
 
     @Test("While the numbers are missing, the page asks for them and still knows the other columns")
     func question() async throws {
         let page = try await web.post("/import", as: .carrier, ["csv": "Old,New,ZIP\n2122200900,2122200901,10025"])
-        #expect(page.status == 422 && page.text.contains("Which column has the numbers?"))
+        #expect(page.text.contains("Which column has the numbers?"))
         #expect(page.text.contains("<option value=\"\">ZIP code<") && !page.text.contains(" field."))
     }
 
@@ -56,12 +61,12 @@ struct ImportMappingTests {
         let rows = (10..<20).map { "21222009\($0),Centrex," } + ["2122200920,POTS,Bolt Inc"]
         var form = ["csv": "TN,Line Type,Customer\n" + rows.joined(separator: "\n")]
         let page = try await web.post("/import", as: .carrier, form).text
-        let counts = page.matches(of: /data-count="(\d+)">\d+<\/td>/).map { String($0.1) }
-        #expect(counts == ["10", "1"] && page.matches(of: />Line \d+:/).count == 4)
+        let counts = page.matches(of: /fw-bold">(\d+)<\/td>/).map { String($0.1) }
+        #expect(counts == ["10", "1"] && page.matches(of: /mt-1">Line \d+:/).count == 4)
         #expect(page.contains("is the name of several customers") && page.contains("\"Centrex=landline\""))
         (form["lineType"], form["run"]) = ("Centrex=landline", "real")
         let result = try await web.post("/import", as: .carrier, form).text
-        #expect(result.matches(of: />Line \d+:/).count == 1 && !result.contains("Nothing has changed"))
+        #expect(result.matches(of: /mt-1">Line \d+:/).count == 1 && !result.contains("Nothing has changed"))
     }
 
     @Test("The API takes customers by name and maps line types")
@@ -80,17 +85,27 @@ struct ImportMappingTests {
         #expect(report.contains("is not the ID or reference of a customer"))
     }
 
-    @Test("Jobs tells an interrupted import from a running and a finished one")
+    @Test("Jobs and an import's page tell a running import from one whose node is silent, and open those of 0.6.0")
     func interrupted() async throws {
         let jobs = { try await web.ask(.get, "/jobs", as: .carrier).text }
-        var form = ["csv": "number\n2122210000-02", "run": "real", "request": "file-0", "remaining": "29997"]
-        _ = try await web.post("/import", as: .carrier, form)
+        var job = JobSummary(
+            try #require(RequestID("file")),
+            kind: "import",
+            by: web.core.verizonCaller,
+            at: web.core.registry.records.now
+        )
+        (job.importState, job.node, job.total, job.position, job.file) = (.working, 2, 30_000, 3, "march.csv")
+        await web.core.registry.orders.store(import: job)
         #expect(try await jobs().contains(">running<"))
         web.core.clock.advance(seconds: 31)
         let page = try await jobs()
-        #expect(page.contains(">interrupted<") && page.contains("3 of 30,000 rows processed"))
-        (form["csv"], form["request"], form["remaining"]) = ("number\n2122210003", "file-3", "0")
-        _ = try await web.post("/import", as: .carrier, form)
-        #expect(try await jobs().contains("4 of 4 changed"))
+        #expect(
+            page.contains(">interrupted<") && page.contains("3 of 30,000 rows processed") && page.contains("march.csv")
+        )
+        #expect(try await web.ask(.get, "/imports/file", as: .carrier).text.contains("Import the file again"))
+        // Without a state, the record is as 0.6.0 wrote it.
+        (job.importState, job.total, job.done) = (nil, 4, 4)
+        await web.core.registry.orders.store(import: job)
+        #expect(try await web.ask(.get, "/imports/file", as: .carrier).text.contains("4 of 4 changed"))
     }
 }

@@ -11,30 +11,31 @@ struct ImportPageTests {
         page.replacing(/<[^>]*>/, with: " ").split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }
 
-    @Test("An import shows what is new and what it overwrites, and its button submits what was previewed")
+    @Test("An import shows what is new and what it overwrites, and its button imports the same file")
     func preview() async throws {
         let web = try await WebFixture()
         _ = try await web.post("/import", as: .carrier, ["csv": "number,cnam\n2122200905,OLD NAME", "run": "real"])
-        #expect(!(try await web.ask(.get, "/import", as: .carrier).text.contains("value=\"real\"")))
         let preview = try await web.post("/import", as: .carrier, ["csv": "From,To,cnam\n2122200900,0909,NEW NAME"])
         #expect(Self.words(preview.text).contains("9 new, 1 changed"), "\(Self.words(preview.text))")
         #expect(Self.words(preview.text).contains("OLD NAME NEW NAME"))
         #expect(try await web.ask(.get, "/numbers/\(home)2122200900").text.contains("state-available"))
-        let form = try #require(PageForm.all(in: preview.text, at: "/import").first { $0.action == "/import" })
-        _ = try await web.post("/import", as: .carrier, form.values.merging(["run": "real"]) { $1 })
+        _ = try await web.post(preview.importPath + "/confirm", as: .carrier)
+        _ = try await web.endedImport(at: preview.importPath, as: .carrier)
         #expect(try await web.ask(.get, "/numbers/\(home)2122200909", as: .carrier).text.contains("NEW NAME"))
     }
 
-    @Test("An import's results and overwritten values are ranges that link to their numbers")
+    @Test("An import's overwritten values are ranges that link to their numbers")
     func ranges() async throws {
         let web = try await WebFixture()
-        for (name, run) in [("OLD NAME", "real"), ("NEW NAME", "dry")] {
-            let csv = "From,To,cnam\n2122200900,0909,\(name)"
-            let page = try await web.post("/import", as: .carrier, ["csv": csv, "run": run]).text
-            #expect(page.ranges(of: "(10 numbers)").count == 1, "\(run)")
-            let link = try #require(page.firstMatch(of: /href="(\/numbers\?q=[^"]+)"/)).1
-            #expect(try await web.ask(.get, String(link), as: .carrier).text.ranges(of: "OLD NAME").count == 10)
-        }
+        _ = try await web.post(
+            "/import",
+            as: .carrier,
+            ["csv": "From,To,cnam\n2122200900,0909,OLD NAME", "run": "real"]
+        )
+        let page = try await web.post("/import", as: .carrier, ["csv": "From,To,cnam\n2122200900,0909,NEW NAME"]).text
+        #expect(page.ranges(of: "(10 numbers)").count == 1)
+        let link = try #require(page.firstMatch(of: /href="(\/numbers\?q=[^"]+)"/)).1
+        #expect(try await web.ask(.get, String(link), as: .carrier).text.ranges(of: "OLD NAME").count == 10)
     }
 
     @Test("A preview counts the values that blank cells clear, and its button keeps the choice to keep them")
@@ -45,10 +46,8 @@ struct ImportPageTests {
         let clearing = Self.words(try await web.post("/import", as: .carrier, ["csv": csv]).text)
         #expect(clearing.contains("1 changed 1 value cleared"))
         let doubted = try await web.post("/import", as: .carrier, ["csv": "number,Status\n2122200905,OK"])
-        #expect(doubted.status == 422 && doubted.text.contains("may be the status"))
-        let keeping = try await web.post("/import", as: .carrier, ["csv": csv, "keepBlank": "1"]).text
-        let form = try #require(PageForm.all(in: keeping, at: "/import").first { $0.action == "/import" })
-        _ = try await web.post("/import", as: .carrier, form.values.merging(["run": "real"]) { $1 })
+        #expect(!doubted.text.contains("import-confirm") && doubted.text.contains("may be the status"))
+        _ = try await web.post("/import", as: .carrier, ["csv": csv, "keepBlank": "1", "run": "real"])
         let number = try await web.ask(.get, "/numbers/\(home)2122200905", as: .carrier).text
         #expect(number.contains("OLD NAME") && number.contains("B-2"))
     }
@@ -76,48 +75,38 @@ struct ImportPageTests {
         }
     }
 
-    @Test("A batch knows the rest of its file, and Jobs keeps the reasons for rejected rows")
-    func batches() async throws {
-        let web = try await WebFixture()
-        let csv = "number,Status\n2122200901,Disconnected\n2122200902,Active\n2122200901,Active\n2122200902,Suspended"
-        for (lines, headline) in [
-            (["lastLine": "3"], "Results 1 rejected 1 skipped"), (["firstLine": "4"], "Results 1 new, 1 rejected"),
-        ] {
-            let page = try await web.post("/import", as: .carrier, lines.merging(["csv": csv, "run": "real"]) { $1 })
-            #expect(Self.words(page.text).contains(headline))
-        }
-        #expect(try await web.ask(.get, "/jobs", as: .carrier).text.contains("Line 5: Two rows disagree"))
-    }
-
-    @Test("An administrator is asked whose numbers a file has")
+    @Test("An administrator's rows need a carrier, and the page offers the numbers that the file lacks")
     func carrier() async throws {
         let web = try await WebFixture()
         var form = ["csv": "number\n2122200901"]
-        #expect(try await web.post("/import", as: .systemAdministrator, form).text.contains("Whose numbers are these?"))
+        #expect(try await web.post("/import", as: .systemAdministrator, form).text.contains("1 rejected"))
         form["ocn"] = "9104"
-        let page = Self.words(try await web.post("/import", as: .systemAdministrator, form).text)
-        #expect(page.contains("1 new Import numbers") && page.contains("The file lacks"))
+        let page = try await web.post("/import", as: .systemAdministrator, form)
+        #expect(Self.words(page.text).contains("1 new Import numbers") && page.text.contains("The file lacks"))
+        let absent = try await web.ask(.get, page.importPath + "/absent", as: .systemAdministrator)
+        #expect(absent.text == "number\n\(home)2122200123\n")
+        #expect(try await web.ask(.get, page.importPath + "/absent", as: .carrier).status == 404)
     }
 
     @Test("A rejected number of a range is listed on its own")
     func rejectedInRange() async throws {
         let web = try await WebFixture()
         let page = try await web.post("/import", as: .carrier, ["csv": "number,cnam\n2122200901,A\n2122200900-02,B"])
-        #expect(Self.words(page.text).contains("3 Line 2 has the same number. 2122200901,B"))
+        #expect(Self.words(page.text).contains("Line 3: 2122200901,B This row duplicates line 2."))
     }
 
     @Test("A migration stops at a column that may be the status, and offers to map it and then its values")
     func mapping() async throws {
         let web = try await WebFixture()
         var form = [
-            "csv": "TN,Line Usage\n2122200911,W\n2122200912,Spare", "ocn": "9104", "run": "real", "migrate": "1",
+            "csv": "TN,Line Usage\n2122200911,W\n2122200912,Spare", "ocn": "9104", "run": "real", "kind": "migration",
         ]
         let stopped = try await web.post("/import", as: .systemAdministrator, form)
-        #expect(stopped.status == 422 && stopped.text.contains("may be the status"))
+        #expect(!stopped.text.contains("import-results") && stopped.text.contains("may be the status"))
         #expect(stopped.text.contains("<option value=\"line usage=state\">"))
         (form["column"], form["run"]) = ("line usage=state", "dry")
         let preview = try await web.post("/import", as: .systemAdministrator, form)
-        #expect(preview.text.contains("<option value=\"W=suspended\">") && preview.text.contains("id=\"rejects\""))
+        #expect(preview.text.contains("<option value=\"W=suspended\">") && preview.text.contains("id=\"reasons\""))
         (form["status"], form["run"]) = ("W=suspended", "real")
         _ = try await web.post("/import", as: .systemAdministrator, form)
         #expect(try await web.ask(.get, "/numbers/\(home)2122200911").text.contains("state-suspended"))
@@ -129,7 +118,7 @@ struct ImportPageTests {
         let web = try await WebFixture()
         var form = ["csv": "TN,Line Usage\n2122200911,Working\n2122200912,D\n2122200913,Reserved", "run": "real"]
         let stopped = try await web.post("/import", as: .carrier, form)
-        #expect(stopped.status == 422 && stopped.text.contains("may be the status"))
+        #expect(!stopped.text.contains("import-results") && stopped.text.contains("may be the status"))
         #expect(stopped.text.contains("<option value=\"line usage=state\">"))
         (form["column"], form["run"]) = ("line usage=state", "dry")
         let preview = try await web.post("/import", as: .carrier, form).text

@@ -40,14 +40,14 @@ struct JobListTests {
         #expect(first.contains(#""isBackground":true"#) && second.contains(#""done":25"#))
     }
 
-    @Test("The batches of an import are one job, and a repeated batch counts once")
-    func batches() async throws {
-        for (batch, rows) in [(1, "2122210000\n2122210001"), (3, "2122210002\nnonsense"), (3, "2122210002\nnonsense")] {
-            let fields = ["csv": "number\n" + rows, "run": "real", "request": "file-\(batch)"]
-            #expect(try await web.post("/import", as: .carrier, fields).status == 200)
+    @Test("An import is one job, and its preview is none")
+    func imports() async throws {
+        for run in ["dry", "real"] {
+            _ = try await web.post("/import", as: .carrier, ["csv": "number\n2122210000-02\nnonsense", "run": run])
         }
         let found = try await jobs(web.core.verizonCaller)
         #expect(found.map { [$0.total, $0.done, $0.rejected] } == [[4, 3, 1]])
+        #expect(found.map(\.reasons) == [["Line 3: The number must be a telephone number."]])
     }
 
     @Test("A job leaves the list when it is erased after 30 days")

@@ -165,10 +165,8 @@ struct SealedAnswerTests {
             files.append(try await rival.ask(.get, path, as: .carrier).text)
         }
         for file in files {
-            for node in [own, rival] {
-                let report = try await node.must(.post, Self.load, file)
-                #expect(report["unchanged"] == .number("3"), "\(report)")
-            }
+            let report = try await own.must(.post, Self.load, file)
+            #expect(report["unchanged"] == .number("3"), "\(report)")
         }
         #expect(try await own.must(.get, "/v1/customers/hush-1")["name"]?.string == "Hush Corp")
         #expect(
@@ -336,27 +334,21 @@ struct SealedAnswerTests {
         #expect(try await node.must(.get, "/v1/numbers/+12122200773")["state"]?.string == "available")
     }
 
-    @Test("An import rejects only the rows that need the key, and warns of values that stay readable")
+    @Test("Another company's node takes no file, and an import warns of values that stay readable")
     func imports() async throws {
         let file = "number,customer_name,notes\n+12122200781,,\n+12122200782,New,\n+12122200783,,note\n"
-        let report = try await rival.must(.post, Self.load, file)
-        #expect(report["changed"] == .number("1"))
-        #expect(report["problems"]?.elements?.map { $0["company"]?.string } == ["alpha", "alpha"])
+        for path in [Self.load, "/v1/imports?kind=numbers&dryRun=true"] {
+            let refusal = try await rival.call(.post, path, file)
+            #expect(refusal.status == 403 && refusal.text.contains("takes no file of alpha"))
+        }
 
         try await own.must(.post, "/v1/ocns", #"{"ocn": "8000", "company": "Outsider"}"#, as: cluster.alpha.token)
         try await cluster.list([RegistryFixture.ocn("8000")], with: "gamma")
         try await cluster.gamma.listKeys(.empty)
         for path in ["/v1/numbers/import?dryRun=true", "/v1/numbers/take-over?dryRun=true"] {
-            for (cells, warns, company) in [
-                ("8000,note", true, cluster.gamma), ("8000,", false, cluster.gamma),
-                ("9104,note", false, cluster.alpha),
-            ] {
-                let reply = try await own.call(
-                    .post,
-                    path,
-                    "number,ocn,notes\n+12122200790,\(cells)\n",
-                    as: company.token
-                )
+            for (cells, warns) in [("8000,note", true), ("8000,", false), ("9104,note", false)] {
+                let file = "number,ocn,notes\n+12122200790,\(cells)\n"
+                let reply = try await own.call(.post, path, file, as: cluster.alpha.token)
                 #expect(reply.text.contains("node can read") == warns, "\(reply.text)")
             }
         }

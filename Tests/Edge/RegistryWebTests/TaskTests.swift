@@ -192,10 +192,11 @@ struct TaskTests {
         #expect(done.status == 200 && done.text.contains("changed"))
         #expect(try await web.ask(.get, "/numbers/+12122200901", as: .carrier).text.contains("TWO"))
         // What was rejected can be saved with the reasons, corrected, and imported again as it is.
-        #expect(done.text.contains("data-head=\"number,cnam,reason\""))
-        let corrected = "number,cnam,reason\n+12122200903,THREE,\"It was no telephone number, as it stood.\"\n"
+        #expect(done.text.contains("Download rejected rows"))
+        let rejected = try await web.ask(.get, done.importPath + "/rejected", as: .carrier).text
+        let corrected = rejected.replacing("nonsense,", with: "+12122200903,")
         let again = try await web.post("/import", as: .carrier, ["csv": corrected, "run": "real"])
-        #expect(!again.text.contains("id=\"rejects\""), "\(again.text)")
+        #expect(!again.text.contains("id=\"reasons\""), "\(again.text)")
         #expect(try await web.ask(.get, "/numbers/+12122200903", as: .carrier).text.contains("THREE"))
     }
 
@@ -203,7 +204,7 @@ struct TaskTests {
     func migrate() async throws {
         let web = try await WebFixture()
         let table = "number,status,ported from\n+12122200911,active,073H\n+12122200912,spare,\n+12122200913,asleep,\n"
-        var form = ["csv": table, "ocn": "9104", "source": "the old system", "migrate": "1", "run": "dry"]
+        var form = ["csv": table, "ocn": "9104", "name": "the old system", "kind": "migration", "run": "dry"]
         let dry = try await web.post("/import", as: .systemAdministrator, form)
         #expect(dry.text.contains("would change") && dry.text.contains("asleep"), "\(dry.text)")
         #expect(try await web.ask(.get, "/numbers/+12122200911").text.contains("state-available"))

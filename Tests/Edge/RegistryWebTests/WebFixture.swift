@@ -195,6 +195,7 @@ struct WebFixture: Sendable {
         _ fields: [String: String] = [:],
         from page: String? = nil
     ) async throws -> Reply {
+        if path == "/import", page == nil { return try await importing(fields, as: visitor) }
         var (fields, headers) = (fields, HTTPFields())
         if page == nil, let session = sessions[visitor] {
             // All of a session's pages have this token, and rendering one takes longer than most forms do.

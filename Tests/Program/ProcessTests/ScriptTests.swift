@@ -93,12 +93,10 @@ final class ScriptTests {
         try expect("(umask 022; e164 number export --ocn 555K --file all.csv)", status: 0)
         try expect("stat -c %a out.csv all.csv | xargs", status: 0, "600 600")
         try expect("ln -s in.csv link.csv", status: 0)
-        for option in ["--rejects in.csv", "--rejects link.csv", "--state ./in.csv"] {
+        for option in ["--rejects in.csv", "--rejects link.csv", "--absent ./in.csv"] {
             try expect("\(load) \(option)", status: 64, "the file to import")
         }
-        for option in ["--state copy.csv", "--state new.csv --rejects ./new.csv"] {
-            try expect("\(load) \(option)", status: 64, "not saved progress")
-        }
+        try expect("\(load) --rejects new.csv --absent new.csv", status: 64, "the other list")
         try expect("cp /etc/ssl/certs/ca-certificates.crt trusted.pem", status: 0)
         for command in ["\(load) --rejects", "e164 number export --ocn 555K --file"] {
             try expect("\(command) trusted.pem --ca trusted.pem", status: 64, "the CA's certificate")
@@ -113,5 +111,17 @@ final class ScriptTests {
         try expect(load, status: 1, "--column")
         try expect("e164 order place allocate --file in.csv --ocn 555K", status: 1, "--column")
         try expect("printf 'number,ocn\\n212-736-lO2S,555K\\n' >in.csv && \(load)", status: 1, "letters")
+    }
+
+    @Test("A list's columns are judged against the country in which its numbers are read")
+    func otherCountry() throws {
+        try expect("e164 country add GB", status: 0)
+        try expect("printf 'number,Billing Country\\n2079460123,US\\n' >in.csv", status: 0)
+        try expect("E164_COUNTRY=GB e164 number lookup --file in.csv", status: 1, "which country")
+        try expect(
+            "sed -i s/US/GB/ in.csv && E164_COUNTRY=GB e164 number lookup --file in.csv",
+            status: 1,
+            "+442079460123"
+        )
     }
 }

@@ -29,6 +29,14 @@ struct UploadFloodTests {
         return zip.finish()
     }
 
+    /// A gigabyte of one digit.
+    private static var bomb: [UInt8] {
+        let (zip, megabyte) = (ZipWriter(), [UInt8](repeating: 0x31, count: 1 << 20))
+        zip.begin("numbers.csv")
+        for _ in 0..<1_000 { zip.write(megabyte) }
+        return zip.finish()
+    }
+
     private static func upload(_ file: [UInt8], to cluster: TestCluster) async -> String {
         var request = HTTPClientRequest(url: cluster.url(1, "/v1/numbers/import"))
         request.method = .POST
@@ -60,7 +68,7 @@ struct UploadFloodTests {
         let files = [
             (Self.workbook("<table-row a='", "x", megabytes: 60, "'/>"), "an XML tag of more than 1 MB"),
             (Self.workbook(cell, "x", megabytes: 60, "</p></table-cell></table-row>"), "more than 1 MB of text"),
-            (Self.workbook("", " ", megabytes: 80, ""), "larger than 8 MB"),
+            (Self.bomb, "longer than 65536 bytes"),
         ]
         let before = try await Self.memory(cluster)
         let finished = Counter()
@@ -99,25 +107,16 @@ struct UploadFloodTests {
         try process.run()
         let pid = process.processIdentifier
         defer { if process.isRunning { kill(pid, SIGKILL) } }
-        try await cluster.wait("the file to be opened") {
-            try FileManager.default.contentsOfDirectory(atPath: "/proc/\(pid)/fd").contains {
-                (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/\(pid)/fd/\($0)")) == file
-            }
+        try await cluster.wait("the node to parse") {
+            let metrics = try await cluster.call(.GET, 1, "/metrics").body
+            return metrics.contains(/route="\/v1\/imports\/\{id\}"[^\n]* [1-9]/)
         }
-        let opened = try Self.processorTicks(pid)
-        try await cluster.wait("parsing to be under way") { try Self.processorTicks(pid) >= opened + 20 }
         kill(pid, signal)
         try await cluster.wait("the command to end") { !process.isRunning }
         let text = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-        #expect(process.terminationStatus == 130 && text.contains("stopped while reading the file"), "\(text)")
+        #expect(process.terminationStatus == 130 && text.contains("Stopped."), "\(text)")
     }
 
-    /// Fifty million elements, which are within the command's limits and take many seconds to parse.
+    /// Fifty million elements, which are within the limits and take many seconds to parse.
     private static let slow = workbook("", "<a/>", megabytes: 200, "")
-
-    /// The time that a process has run in user mode, in hundredths of a second. Source: proc_pid_stat(5).
-    private static func processorTicks(_ pid: Int32) throws -> Int {
-        let fields = try String(contentsOfFile: "/proc/\(pid)/stat", encoding: .utf8).split(separator: " ")
-        return try #require(Int(fields[13]))
-    }
 }

@@ -24,10 +24,10 @@ struct CountryTests {
         (
             "have North America's own formats, or a released name or format",
             [
-                "NPACRecord", "InventoryParser", "BlockPlan", "BlockRequestRecord", "RequestBlock",
+                "NPACRecord", "InventoryImporter", "BlockRequestRecord", "RequestBlock",
                 "Layouts+Carriers", "Layouts+ReferenceData", "AvailableCursor", "BenchSetup", "SampleRoutes",
-                "FieldEdit", "RoutingNumber", "ColumnMapping", "CountryBlockList", "ImportController", "AreaImport",
-                "BlockImportCommand", "Routes+Feed",
+                "FieldEdit", "RoutingNumber", "CountryBlockList", "ImportRun", "Imports",
+                "Routes+Feed",
             ]
         ),
         (

@@ -35,7 +35,7 @@ struct ImportTests {
             "RegistryHTTP",
             [
                 "RegistryContract", "Paxos", "Replication", "Numbering", "Formats", "NumberingLists", "Registry",
-                "Networks",
+                "Networks", "Compression", "TextDecoding", "Workbooks",
             ]
         ),
         (
@@ -72,8 +72,7 @@ struct ImportTests {
         (
             "FileImport",
             [
-                "RegistryContract", "Numbering", "Formats", "NumberingLists", "Compression", "TextDecoding",
-                "Workbooks", "RegistryClient",
+                "Numbering", "Formats", "NumberingLists", "Compression", "TextDecoding", "Workbooks",
             ]
         ),
         (

@@ -20,7 +20,6 @@ struct ImportTests {
         let fixture = try await RegistryFixture()
         let rows = [
             row(1, "1212220", "9104"), row(2, "1212220-1", "8888"), row(3, "1212958", "7777"),
-            row(4, "1212220", "073H"),
             row(5, "1212221", "MULT"),
         ]
         let request = RegistryFixture.request("i", fixture.administrator)
@@ -31,7 +30,7 @@ struct ImportTests {
             RegistryFixture.request("j", fixture.administrator)
         )
         #expect(first.changed == 2)
-        #expect(first.problems.map(\.line) == [3, 4, 5])
+        #expect(first.problems.map(\.line) == [3, 5])
         let again = try await fixture.registry.blocks.importRows(rows, addsOCNs: true, request)
         #expect(again.changed == 2 && again.unchanged == 0)
         #expect(second.changed == 0)
@@ -111,7 +110,7 @@ struct ImportTests {
             counts.append([report.changed, report.unchanged, report.problems.count])
         }
         #expect(counts == [[2, 0, 0], [0, 2, 0], [2, 0, 0]])
-        // A chunk that is retried after a lost response returns the original results.
+        // A part that is retried after a lost response returns the original results.
         let repeated = RegistryFixture.request("c", caller)
         let again = try await fixture.registry.orders.importNumbers(try rows("TWO"), repeated)
         #expect([again.changed, again.unchanged] == [2, 0])

@@ -18,8 +18,8 @@ struct InventoryMigrationTests {
         row(2, "+12122200001"), row(3, "+12122200002", verizon, InventoryEntry(state: .suspended)),
         row(4, "+12122200003", verizon, InventoryEntry(state: .aging)),
         row(5, "+12122200004", telnyx, InventoryEntry(portedFrom: verizon)),
-        // Another carrier's block, a deactivated carrier, and a duplicate of the number on line 2.
-        row(6, "+12122200005", telnyx), row(7, "+12122200006", RegistryFixture.defunct), row(8, "+12122200001"),
+        // Another carrier's block, and a deactivated carrier.
+        row(6, "+12122200005", telnyx), row(7, "+12122200006", RegistryFixture.defunct),
     ]
     private static let verizon = RegistryFixture.verizon
     private static let telnyx = RegistryFixture.telnyx
@@ -33,7 +33,7 @@ struct InventoryMigrationTests {
         _ id: String,
         isDryRun: Bool = false,
         caller: Caller? = nil
-    ) async throws -> InventoryMigrationReport {
+    ) async throws -> ImportReport {
         let request = RegistryFixture.request(id, caller ?? fixture.administrator)
         return try await fixture.registry.orders.migrate(Self.rows, from: "old.csv", isDryRun: isDryRun, request)
     }
@@ -47,8 +47,8 @@ struct InventoryMigrationTests {
         let standing = ["073H assigned 1", "9104 assigned 1", "9104 suspended 1", "9104 aging 1"]
         for (id, isDryRun, changed) in [("dry", true, 4), ("real", false, 4), ("real", false, 4), ("again", false, 0)] {
             let report = try await migrate(fixture, id, isDryRun: isDryRun)
-            #expect(report.rows.changed == changed && report.rows.unchanged == 4 - changed, "\(id)")
-            #expect(report.rows.problems.map(\.line) == [6, 7, 8])
+            #expect(report.changed == changed && report.unchanged == 4 - changed, "\(id)")
+            #expect(report.problems.map(\.line) == [6, 7])
             #expect(Self.text(report.standing) == standing)
             let number = RegistryFixture.number("+12122200002")
             let status = try await fixture.registry.numbers.show(number, caller: nil)
@@ -62,7 +62,7 @@ struct InventoryMigrationTests {
         fixture.registers.fallBehind()
         let report = try await migrate(fixture, "real")
         let count = report.standing.groups.reduce(0) { $0 + report.standing[$1] }
-        #expect(report.rows.changed > 0 && count == report.rows.changed)
+        #expect(report.changed > 0 && count == report.changed)
     }
 
     @Test("The history names the inventory")

@@ -229,11 +229,13 @@ package final class TestCluster: Sendable {
     /// Runs the command line against some nodes.
     ///
     /// - Returns: Its standard output and standard error, and its exit status.
-    package func run(_ arguments: [String], at nodes: [Int]) async throws -> (status: Int32, text: String) {
+    package func run(_ arguments: [String], at nodes: [Int], token: String? = nil) async throws -> (
+        status: Int32, text: String
+    ) {
         let process = Process()
         let output = Pipe()
         process.executableURL = URL(fileURLWithPath: TestCluster.binary)
-        process.arguments = arguments + nodes.flatMap { ["--node", url($0, "")] } + ["--api-key", firstKey]
+        process.arguments = arguments + nodes.flatMap { ["--node", url($0, "")] } + ["--api-key", token ?? firstKey]
         process.standardInput = FileHandle.nullDevice
         process.standardOutput = output
         process.standardError = output

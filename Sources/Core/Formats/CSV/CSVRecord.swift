@@ -15,6 +15,9 @@ package struct CSVRecord: Hashable, Sendable {
         self.isTerminated = isTerminated
     }
 
+    /// Roughly how many bytes of memory the record takes.
+    package var size: Int { fields.reduce(0) { $0 + 16 + $1.utf8.count } }
+
     /// Whether the line is blank. Consumers skip blank lines.
     package var isBlank: Bool { fields.count == 1 && fields[0].isEmpty && problem == nil }
 

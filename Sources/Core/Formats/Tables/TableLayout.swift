@@ -12,8 +12,8 @@ struct TableLayout {
     static let separators = [UInt8(ascii: ","), UInt8(ascii: ";"), 0x09, UInt8(ascii: "|")]
 
     /// Detects the layout. `isWhole` indicates that `text` is the entire table rather than only its start.
-    init(_ text: [UInt8], _ vocabulary: TableVocabulary, firstLine: Int, isWhole: Bool) throws(TableProblem) {
-        startLine = firstLine
+    init(_ text: [UInt8], _ vocabulary: TableVocabulary, isWhole: Bool) throws(TableProblem) {
+        startLine = 1
         var separators = vocabulary.otherSeparators + Self.separators
         if let separator = Self.namedSeparator(text) {
             separators = [separator]

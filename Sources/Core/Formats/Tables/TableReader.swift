@@ -17,16 +17,10 @@ package struct TableReader: Sendable {
     package private(set) var separator: UInt8?
 
     private let vocabulary: TableVocabulary
-    private let firstLine: Int
     private var beginning: [UInt8] = []
     private var reader: CSVReader?
 
-    /// Creates a reader. If the input is part of a larger file, `firstLine` is the line number at which that part
-    /// starts.
-    package init(_ vocabulary: TableVocabulary, firstLine: Int = 1) {
-        self.vocabulary = vocabulary
-        self.firstLine = firstLine
-    }
+    package init(_ vocabulary: TableVocabulary) { self.vocabulary = vocabulary }
 
     /// Consumes the next chunk and calls `body` with each record that the chunk completes. The header row is skipped,
     /// and so are comment lines in a table that has no header.
@@ -67,7 +61,7 @@ package struct TableReader: Sendable {
     }
 
     private mutating func begin(isWhole: Bool, _ body: (CSVRecord) -> Void) throws(TableProblem) {
-        let layout = try TableLayout(beginning, vocabulary, firstLine: firstLine, isWhole: isWhole)
+        let layout = try TableLayout(beginning, vocabulary, isWhole: isWhole)
         (header, headingLine, separator) = (layout.header, layout.headingLine, layout.separator)
         var reader = CSVReader(separator: layout.separator, firstLine: layout.startLine)
         let isData = isData

@@ -1,5 +1,5 @@
 /// What an import changes in a stored customer.
-package struct CustomerChange: Hashable, Codable, Sendable {
+package struct CustomerChange: Hashable, Sendable {
     package let old: ListedCustomer
     package let new: ListedCustomer
 

@@ -1,5 +1,5 @@
 /// A customer as a billing file or a form describes it. The carrier may not have it yet.
-package struct ListedCustomer: Hashable, Codable, Sendable {
+package struct ListedCustomer: Hashable, Sendable {
     package let name: String
     package let reference: String?
     package let mail: String?

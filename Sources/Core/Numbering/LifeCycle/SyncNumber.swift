@@ -49,10 +49,12 @@ package struct SyncNumber: Sendable {
 
     /// Whether this request has already changed the number.
     package func hasChanged(_ record: NumberRecord) -> Bool {
-        let ids =
-            [context.requestID]
-            + (state == nil ? [] : Self.laterOperations.map { context(for: $0).requestID })
-        return hasReleased(record) || ids.contains { record.requests.entry(for: $0, of: context.requester) != nil }
+        hasReleased(record)
+            || record.requests.entries.contains { entry in
+                entry.request.has(context.requestID, of: context.requester)
+                    || state != nil && Self.laterOperations.contains(entry.operation)
+                        && entry.request.has(context(for: entry.operation).requestID, of: context.requester)
+            }
     }
 
     /// Whether this request has taken the number out of service.
@@ -104,7 +106,8 @@ package struct SyncNumber: Sendable {
     }
 
     private func changeState(from present: NumberState, _ path: inout Path) throws(Refusal) {
-        guard let state, state != present else { return }
+        // A billing system calls a reseller's number active too, and reports count it apart.
+        guard let state, state != present, (state, present) != (.assigned, .intermediate) else { return }
         guard state.isBilled, present.isBilled else {
             let rule =
                 [state, present].contains(.quarantined)
@@ -188,12 +191,8 @@ package struct SyncNumber: Sendable {
         return derived
     }
 
-    /// Numbers are released under parts of the import's ID, so that one order can reclaim what was in service.
-    private var releaseID: RequestID {
-        var digest = RequestDigest()
-        digest.combine(context.requestID.text)
-        return context.requestID.undoableImport.part(Int(digest.value % 9_999_999) + 1)
-    }
+    /// Numbers are released under a part of the import's ID, so that one order can reclaim what was in service.
+    private var releaseID: RequestID { context.requestID.part(1) }
 
     /// The versions that the commands so far would write.
     private struct Path {

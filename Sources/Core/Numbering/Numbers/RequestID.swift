@@ -36,19 +36,6 @@ public struct RequestID: Hashable, Sendable, CustomStringConvertible {
         text.split(separator: ".").last.flatMap { Int($0) }.map(whole.part) == self
     }
 
-    /// The ID of the import that a chunk belongs to. The IDs of its chunks differ only in a final `-NUMBER`.
-    package var wholeImport: RequestID {
-        let index = text.split(separator: "-").last ?? ""
-        let isChunk = index.count <= 7 && index.allSatisfy(\.isNumber)
-        return (isChunk ? RequestID(text.dropLast(index.count + 1)) : nil) ?? self
-    }
-
-    /// Our own clients end an import's ID with this, before the number of the chunk.
-    package static let importMark: String = ".import"
-
-    /// The ID by which a chunk's releases are undone. Without the mark, `sync-1` and `sync-2` may be different months.
-    package var undoableImport: RequestID { wholeImport.text.hasSuffix(Self.importMark) ? wholeImport : self }
-
     public var description: String {
         text
     }

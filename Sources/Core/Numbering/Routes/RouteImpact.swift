@@ -1,5 +1,5 @@
 /// How many numbers in service a change gives another route, and how many it leaves without one.
-package struct RouteImpact: Hashable, Codable, Sendable {
+package struct RouteImpact: Hashable, Sendable {
     package var changed: Int
     package var lost: Int
     /// Whether every number was examined. Otherwise, the counts are lower bounds.

@@ -22,17 +22,6 @@ public struct BlockList: NumberingList {
         /// The block's LRN, or `nil` if the list omits it.
         public var routingNumber: TelephoneNumber?
         package var rateCenter: RateCenter?
-
-        /// The entry as a row in the order of `columnsWithoutHeading`.
-        public var fields: [String] {
-            // The prefix's description looks like 1212555-3. Slice its UTF-8 bytes, because `Character` operations are
-            // slow.
-            let block = prefix.description.utf8.dropFirst()
-            return [
-                String(Substring(block.prefix(3))), String(Substring(block.dropFirst(3).prefix(3))),
-                String(Substring(block.dropFirst(7))), ocn.description, companyType?.rawValue ?? "",
-            ]
-        }
     }
 
     public static let columnsWithoutHeading: [String]? = ["npa", "nxx", "x", "ocn", "company_type"]

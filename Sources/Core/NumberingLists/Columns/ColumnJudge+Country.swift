@@ -8,13 +8,13 @@ extension ColumnJudge {
         let isNamed: Bool = heading.isAbout(.country)
         guard isNamed || cells.isMostly({ CountryName.callingCode(in: $0) != nil }) else { return nil }
         let notation: NationalNotation = NationalNotation(mapping)
-        let isAbroad: Bool = zip(cells.values, cells.numbers).contains { cell, number in
+        let isElsewhere: Bool = zip(cells.values, cells.numbers).contains { cell, number in
             guard let number, let code = CountryName.callingCode(in: cell), code != notation.home.code else {
                 return false
             }
             return isNamed || notation.isUsual(number, in: code)
         }
-        guard isAbroad, isNamed || mayBeCountries(column) else { return nil }
+        guard isElsewhere, isNamed || mayBeCountries(column) else { return nil }
         let remedy: String =
             use.isList ? "head it Country Code, or ignore the column" : remedy(mappingTo: CountryColumns.target)
         return doubt(column, "may say which country the numbers are in", remedy: remedy)

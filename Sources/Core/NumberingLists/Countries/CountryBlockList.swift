@@ -166,13 +166,3 @@ package struct CountryBlockList: NumberingList {
         return block
     }
 }
-
-extension ListedBlock {
-    /// The block as a row in the order of `CountryBlockList.ownColumns`.
-    package var fields: [String] {
-        [
-            prefix.description, ocn?.description ?? "", holderName ?? "", availability.rawValue,
-            routingNumber?.description ?? "", holderID ?? "",
-        ]
-    }
-}

@@ -320,30 +320,3 @@ public struct InventoryList: MappableList {
         return changes
     }
 }
-
-extension InventoryList.Entry {
-    /// The column names for `fields`, which are the same for all entries of one list.
-    public var columns: [String] {
-        guard entry.npac == nil else {
-            return ["version_id", "number", "ocn", "created_at", "lnp_type", "download_reason", "routingNumber"]
-        }
-        return [
-            "number", "ocn", "state", "state_until", "created_at", "ported", "ported_from", "original_ocn", "lock",
-        ] + entry.changes.texts.map(\.name)
-    }
-
-    /// The entry as a table row that parses back to the same entry.
-    public var fields: [String] {
-        if let npac = entry.npac {
-            return [
-                npac.versionID, number, ocn?.description ?? "", entry.since?.description ?? "", "0",
-                npac.reason.rawValue, entry.changes.edits.first?.text ?? "",
-            ]
-        }
-        return [
-            number, ocn?.description ?? "", entry.state.rawValue, entry.stateUntil?.description ?? "",
-            entry.since?.description ?? "", entry.isPorted ? "yes" : "", entry.portedFrom?.description ?? "",
-            entry.originalOCN?.description ?? "", entry.locks.map(InventoryLocks.text) ?? "",
-        ] + entry.changes.texts.map(\.text)
-    }
-}

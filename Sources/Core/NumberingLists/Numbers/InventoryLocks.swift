@@ -17,10 +17,6 @@ enum InventoryLocks {
         }
         return locks
     }
-
-    static func text(_ locks: NumberLocks) -> String {
-        locks.isEmpty ? "no" : locks.names.joined(separator: ",")
-    }
 }
 
 /// Parses the common spellings of a Boolean value in tables.

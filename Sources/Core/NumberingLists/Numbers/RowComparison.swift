@@ -115,24 +115,6 @@ package struct RowComparison: Sendable {
     }
 }
 
-/// A set of numbers that takes one bit for each if they are close together.
-private struct NumberBits {
-    private var words: [UInt64: UInt64] = [:]
-
-    var isEmpty: Bool { words.isEmpty }
-
-    func contains(_ number: TelephoneNumber) -> Bool {
-        words[number.value / 64, default: 0] >> (number.value % 64) & 1 == 1
-    }
-
-    /// Returns whether the number is new.
-    @discardableResult
-    mutating func insert(_ number: TelephoneNumber) -> Bool {
-        defer { words[number.value / 64, default: 0] |= 1 << (number.value % 64) }
-        return !contains(number)
-    }
-}
-
 extension NumberList.Entry {
     /// Returns the state that the row's status and disconnect date ask for, or `nil` if they say nothing.
     package func state(at now: Timestamp) throws(FieldError) -> NumberState? {

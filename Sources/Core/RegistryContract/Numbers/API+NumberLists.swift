@@ -52,6 +52,12 @@ extension API {
         public let filters = NumberFilters()
         public let asOf = Member.asOfFilter
         public let format = Member("format", optional: .choice(NumberExportFormat.self), "Defaults to csv.")
+        public let fields = Member("fields", optional: .text, "The columns of a table, separated by commas.")
+        public let paged = Member(
+            "paged", optional: .boolean,
+            "Return a few megabytes of CSV instead of a stream, so that you can read slowly or change nodes.")
+        public let cursor = Member(
+            "cursor", optional: .text, "The `E164-Next` of the previous page. Only the first has the header row.")
     }
 
     @nonexhaustive(warn)

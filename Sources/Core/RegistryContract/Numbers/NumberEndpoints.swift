@@ -10,6 +10,10 @@ public struct NumberEndpoints: EndpointGroup {
         media: [
             "text/csv", Media("application/x-ndjson", of: API.Number.self, "Each line is one number."),
             "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+        ],
+        responseHeaders: [
+            "E164-Next": "With `paged`, the cursor of the next page, if there is one.",
+            "E164-Count": "With `paged`, the page's numbers.",
         ], scope: .needs(.listHoldings)
     )
     public let lookUp = Endpoint<Void, API.LookUp, API.LookUpReport>(

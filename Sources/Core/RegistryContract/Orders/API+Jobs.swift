@@ -4,9 +4,14 @@ extension API {
     /// A bulk order or an import, in the list of jobs.
     public struct JobSummary: ResponseBody {
         public static let shape = Shape(Self())
-        public let id = Member("id", .text, "The request's idempotency key, without the chunk number of an import.")
-        public let kind = Member("kind", .text, "An order's operation, or `import`, `block-import` or `migration`.")
-        public let state = Member("state", .openChoice(OrderJob.State.self), "An import is `done` after every chunk.")
+        public let id = Member("id", .text, "The request's idempotency key.")
+        public let kind = Member(
+            "kind", .text,
+            "An order's operation, or `import`, `migration`, `block-import`, `area-code-import` or `carrier-import`.")
+        public let name = Member("name", optional: .text, "The name of an import's file.")
+        public let state = Member(
+            "state", .openChoice(OrderJob.State.self),
+            "An import that ended early is `cancelled`, and `GET /v1/imports/{id}` says why.")
         public let isBackground = Member("isBackground", .boolean, "Whether `GET /v1/orders/{id}` has the results.")
         public let ocn = Member("ocn", optional: .ocn, "The carrier, if a system administrator sees another's job.")
         public let isDryRun = Member("isDryRun", .boolean)
@@ -16,7 +21,7 @@ extension API {
         public let done = Member("done", .count, "How many numbers or rows were changed, or would be in a dry run.")
         public let rejected = Member("rejected", .count)
         public let remaining = Member(
-            "remaining", optional: .count, "In an import from the console, how many rows of the file have not arrived."
+            "remaining", optional: .count, "How many rows of an import have not been processed."
         )
         public let actor = Member("actor", .text, "The account or API key that started the job.")
         public let createdAt = Member("createdAt", .time)

@@ -17,18 +17,18 @@ public struct OrderEndpoints: EndpointGroup {
         .delete, "/v1/orders/{id}", "Cancel a large order", scope: orderScope
     )
     public let importBlocks = Endpoint<Void, API.BlockImportQuery, API.ImportReport>(
-        .post, "/v1/blocks/import", "Import block grants from a CSV chunk", [.bulk, .takesCSV],
+        .post, "/v1/blocks/import", "Import blocks, and wait for the report", [.bulk, .takesCSV],
         responseHeaders: ["Dry-Run": "`true` if nothing was written."], problems: [.malformedCSV],
         scope: .needs(.manageBlocks).and(.manageOCNs, "to add unknown carriers")
     )
     public let importNumbers = Endpoint<Void, API.NumberImportQuery, API.ImportReport>(
-        .post, "/v1/numbers/import", "Allocate or update numbers from a CSV chunk", [.bulk, .takesCSV],
+        .post, "/v1/numbers/import", "Import numbers, and wait for the report", [.bulk, .takesCSV],
         responseHeaders: ["Dry-Run": "`true` if nothing was written."], problems: [.malformedCSV],
         scope: .needs(.importNumbers).and(.allocateNumber, "for new numbers")
             .and(.updateNumber, "for numbers that you hold").and(.manageCustomers, "to add customers")
     )
     public let migrate = Endpoint<Void, API.MigrationQuery, API.ImportReport>(
-        .post, "/v1/numbers/take-over", "Migrate an inventory from a CSV chunk", [.bulk, .takesCSV],
+        .post, "/v1/numbers/take-over", "Migrate an inventory, and wait for the report", [.bulk, .takesCSV],
         responseHeaders: ["Dry-Run": "`true` if nothing was written."], problems: [.malformedCSV],
         scope: .needs(.takeOverNumber)
     )

@@ -121,12 +121,7 @@ struct APIRequest: Sendable {
         "application/vnd.oasis.opendocument.spreadsheet",
     ]
 
-    /// Reads the CSV body of an import request.
-    func csv() async throws(Problem) -> [UInt8] {
-        let body = try await body(limit: configuration.bulkBodyLimit, types: Self.tableTypes)
-        guard body.readableBytes > 0 else { throw Problem(.malformedCSV, "The request body is empty.") }
-        return Array(body.readableBytesView)
-    }
+    func checkTableType() throws(Problem) { try check(request.headers, Self.tableTypes) }
 
     /// The `charset` parameter of the body's media type.
     var charset: String? {

@@ -87,7 +87,11 @@ extension Model<API.JobSummary> {
         self.init {
             $0.id = job.id.text
             $0.kind = job.kind
-            $0[text: \.state] = job.step.rawValue
+            $0.name = job.file
+            switch job.importState {
+            case nil, .done: $0[text: \.state] = job.step.rawValue
+            case let state?: $0.state = state.isEnd ? .canceled : .working
+            }
             $0.isBackground = job.isBackground
             $0.isDryRun = job.isDryRun
             $0.fields = job.fields

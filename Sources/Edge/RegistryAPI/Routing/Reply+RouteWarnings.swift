@@ -7,10 +7,7 @@ extension Reply {
     /// Adds what the route guard has found to a finished body, so that no handler can forget it.
     static func addRouteWarnings(to writer: inout JSONWriter) {
         guard let found = RouteWatch.current?.warnings, !found.isEmpty else { return }
-        let added: [JSONValue] = found.map {
-            Output.self == API.ImportReport.self ? .string($0.detail()) : Model<API.Warning>($0).json
-        }
-        writer.add(warnings: added)
+        writer.add(warnings: found.map { Model<API.Warning>($0).json })
     }
 }
 

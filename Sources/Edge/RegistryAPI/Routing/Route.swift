@@ -24,13 +24,14 @@ final class Route: Sendable {
         let handle: Handler = { call in
             try await handler(call, try await call.input(isBulk: isBulk)).response(defaultStatus: status)
         }
-        self.handle = isBulk ? Self.uploading(handle, takesFile: endpoint.details.traits.contains(.takesCSV)) : handle
+        // `Imports` needs a turn only while it takes the file.
+        self.handle = isBulk && !endpoint.details.traits.contains(.takesCSV) ? Self.uploading(handle) : handle
     }
 
-    /// Passes a long body to `Uploads`, and also a file of any size, because a small file can expand.
-    private static func uploading(_ handle: @escaping Handler, takesFile: Bool) -> Handler {
+    /// Passes a long body to `Uploads`.
+    private static func uploading(_ handle: @escaping Handler) -> Handler {
         { call in
-            guard takesFile || Uploads.isLong(call.request, limit: call.configuration.bodyLimit) else {
+            guard Uploads.isLong(call.request, limit: call.configuration.bodyLimit) else {
                 return try await handle(call)
             }
             return try await call.configuration.uploads.run(for: call.caller) { () async throws in

@@ -11,7 +11,7 @@ extension ClientRequest {
             $0 == "{number}" && !$1.contains("%2B") && !$1.contains("+")
         }
         return isInPath
-            || (listedNumbers + numbersInJSON).contains {
+            || numbersInJSON.contains {
                 !$0.hasPrefix("+") && NumberText(anywhere: $0)?.hasCountryCode == false
             }
     }

@@ -3,6 +3,7 @@ import NIOCore
 import NIOHTTP1
 import Numbering
 import RegistryContract
+import Synchronization
 
 /// An API request that can be sent to any node.
 package struct ClientRequest: Sendable {
@@ -11,6 +12,7 @@ package struct ClientRequest: Sendable {
     package var path: String
     package var query: [(name: String, value: String)] = []
     package var body: Body?
+    package var file: File?
     /// The endpoint that the request was built from, if any.
     var endpoint: EndpointDetails?
     /// The idempotency key, which is the same for every attempt. `nil` for reads.
@@ -20,8 +22,6 @@ package struct ClientRequest: Sendable {
     package var overridesHold = false
     /// Whether a dry run is indicated in the body instead of the query string.
     package var saysDryRunInBody = false
-    /// The telephone numbers in a body that is not JSON, as they were written.
-    package var listedNumbers: [String] = []
     /// The index of the node to try first, or `nil` for the node that responded last.
     package var preferredNode: Int?
     /// The time limit for this request, or `nil` to use the client's configuration.
@@ -44,6 +44,26 @@ package struct ClientRequest: Sendable {
 
         package static func json(_ value: JSONValue) -> Body {
             Body(contentType: "application/json", bytes: value.bytes)
+        }
+    }
+
+    /// A body that is read piece by piece, once for each attempt.
+    package struct File: Sendable {
+        let contentType: String
+        let size: Int
+        let piece: @Sendable (_ offset: Int) throws -> [UInt8]
+
+        package init(contentType: String, size: Int, piece: @escaping @Sendable (_ offset: Int) throws -> [UInt8]) {
+            (self.contentType, self.size, self.piece) = (contentType, size, piece)
+        }
+
+        var pieces: AsyncThrowingStream<ByteBuffer, any Error> {
+            let offset: Mutex<Int> = Mutex(0)
+            return AsyncThrowingStream {
+                let bytes: [UInt8] = try piece(offset.withLock { $0 })
+                offset.withLock { $0 += bytes.count }
+                return bytes.isEmpty ? nil : ByteBuffer(bytes: bytes)
+            }
         }
     }
 

@@ -10,6 +10,8 @@ package struct ClientResponse: Sendable {
     package var node: Int
     /// The seconds in the `Retry-After` header.
     var retryAfter: Int?
+    /// The cursor after a page of an export, and that page's numbers.
+    package var page: (next: String?, count: Int) = (nil, 0)
     /// Whether the node said that its copy may be old.
     var isOld: Bool = false
 

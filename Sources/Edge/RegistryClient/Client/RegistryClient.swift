@@ -197,6 +197,10 @@ public final class RegistryClient: Sendable {
                     node: node
                 )
                 answer.retryAfter = response.headers.first(name: "Retry-After").flatMap { Int($0) }
+                answer.page = (
+                    response.headers.first(name: "E164-Next"),
+                    response.headers.first(name: "E164-Count").flatMap { Int($0) } ?? 0
+                )
                 answer.isOld = response.headers.first(name: "E164-Current") == "false"
                 return answer
             }
@@ -232,6 +236,9 @@ public final class RegistryClient: Sendable {
         if let body = request.body {
             outgoing.headers.add(name: "Content-Type", value: body.contentType)
             outgoing.body = .bytes(body.bytes)
+        } else if let file = request.file {
+            outgoing.headers.add(name: "Content-Type", value: file.contentType)
+            outgoing.body = .stream(file.pieces, length: .known(Int64(file.size)))
         }
         return outgoing
     }

@@ -51,7 +51,7 @@ extension RegistryClient {
     }
 
     /// Checks the JSON of a node's response against a shape.
-    func checked<Output>(_ json: JSONValue, from node: Int = 0) throws(ClientError) -> Model<Output> {
+    package func checked<Output>(_ json: JSONValue, from node: Int = 0) throws(ClientError) -> Model<Output> {
         do {
             return try Model(checking: json)
         } catch {

@@ -1,4 +1,3 @@
-import Dispatch
 import Foundation
 import HTTPTypes
 import Hummingbird
@@ -12,18 +11,8 @@ import Synchronization
 /// here, so no step between reading the body and writing the response can stall those threads. The body is read only
 /// after the upload gets its turn, so a waiting upload takes little memory.
 package final class Uploads: Sendable {
-    /// A serial queue, which has a thread of its own. A concurrent queue would share the threads of all other tasks.
-    private final class Lane: TaskExecutor {
-        private let queue = DispatchQueue(label: "space.e164.uploads", qos: .utility)
-
-        func enqueue(_ job: consuming ExecutorJob) {
-            let job = UnownedJob(job)
-            queue.async { job.runSynchronously(on: self.asUnownedTaskExecutor()) }
-        }
-    }
-
     private let turns: RequestQueue
-    private let lanes = (0..<max(1, ProcessInfo.processInfo.activeProcessorCount / 2)).map { _ in Lane() }
+    private let lanes = (0..<max(1, ProcessInfo.processInfo.activeProcessorCount / 2)).map { _ in WorkLane() }
     private let arrivals: Atomic<Int> = Atomic(0)
 
     /// One carrier gets at most half of each limit. The default timeout is shorter than the 10 seconds after which a
@@ -46,10 +35,10 @@ package final class Uploads: Sendable {
     /// Waits for the caller's turn, and then runs the handler.
     ///
     /// - Throws: `overloaded` if the queue is full or the turn does not come in time.
-    package func run<Failure: Error>(
+    package func run<Value: Sendable, Failure: Error>(
         for caller: Caller?,
-        _ handler: @escaping @Sendable () async throws(Failure) -> Response
-    ) async throws(Problem) -> Result<Response, Failure> {
+        _ handler: @escaping @Sendable () async throws(Failure) -> Value
+    ) async throws(Problem) -> Result<Value, Failure> {
         guard await turns.take(for: caller) else {
             let limit = turns.limit
             throw Problem(
@@ -69,9 +58,9 @@ package final class Uploads: Sendable {
         }
     }
 
-    private static func result<Failure: Error>(
-        of handler: @Sendable () async throws(Failure) -> Response
-    ) async -> Result<Response, Failure> {
+    private static func result<Value, Failure: Error>(
+        of handler: @Sendable () async throws(Failure) -> Value
+    ) async -> Result<Value, Failure> {
         do throws(Failure) {
             return .success(try await handler())
         } catch {

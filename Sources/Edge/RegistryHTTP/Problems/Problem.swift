@@ -18,6 +18,8 @@ public struct Problem: Error, Sendable {
     package var refusal: Numbering.Refusal?
     /// The earliest time that a retry can succeed, if known.
     package var retryAt: Timestamp?
+    /// For a file that was refused, the setting that may let it pass, and that setting's likely values.
+    package var remedy: (setting: FileRemedy, choices: [String])?
     /// Additional response headers.
     package var headers: HTTPFields
 

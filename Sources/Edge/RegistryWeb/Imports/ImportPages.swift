@@ -1,90 +1,135 @@
+import Formats
 import HTTPTypes
 import Hummingbird
+import NIOCore
 import Numbering
-import NumberingLists
 import Registry
+import RegistryContract
 import RegistryHTTP
 
-/// `/import`: previews a table of numbers, and then imports it. A system administrator can migrate it instead.
+/// `/import` takes a file, and `/imports/{id}` shows its preview, its progress and its results.
 struct ImportPages: Sendable {
-    let orders: Orders
-    /// A dry-run version of the order service, which writes nothing.
-    let dryRun: Orders
-    let freeNumbers: FreeNumbers
+    let registry: Registry
+
+    /// The script posts a chosen file here as it is, with the form's values in the query.
+    static let uploadPath: String = "/import/upload"
 
     var routes: [PageRoute] {
-        [
-            PageRoute(.get, "/import", .operation(.importNumbers)) { request in
-                page(request, ["csv": try await DemoBillingFile.text(for: request, freeNumbers) ?? ""])
+        let access: PageRoute.Access = .operation(.importNumbers)
+        let routes: [PageRoute] = [
+            PageRoute(.get, "/import", access) { request in
+                start(
+                    request,
+                    csv: try await DemoBillingFile.text(for: request, registry.freeNumbers) ?? "",
+                    problem: nil
+                )
             },
-            PageRoute(.post, "/import", .operation(.importNumbers), formLimit: TableForm.sizeLimit) { request in
-                request.form.flag("migrate") ? try await take(request, migrate) : try await take(request, sync)
-            },
+            PageRoute(.post, "/import", access, formLimit: TableForm.sizeLimit, handle: paste),
+            PageRoute(.post, Self.uploadPath, access, handle: upload),
             PageRoute(.post, ChosenFile.path, .person, formLimit: TableForm.sizeLimit, handle: ChosenFile.read),
+            PageRoute(.get, "/imports/{id}", access) { try await show($0, problem: nil) },
+            PageRoute(.post, "/imports/{id}/preview", access, failingOn: show) { request in
+                let (imports, caller) = (imports(request), try request.person())
+                let preview: ImportJob = try await imports.job(id(request), caller: caller)
+                let settings = try ImportForm.settings(request.form, after: preview.settings, request)
+                return await open(try await imports.restart(preview, settings, caller: caller), request)
+            },
+            PageRoute(.post, "/imports/{id}/confirm", access, failingOn: show) { request in
+                await open(try await imports(request).confirm(id(request), caller: request.person()), request)
+            },
+            PageRoute(.post, "/imports/{id}/cancel", access, failingOn: show) { request in
+                let hadEnded: Bool = try await imports(request).job(id(request), caller: request.person()).hasEnded
+                let job: ImportJob = try await imports(request).cancel(id(request), caller: request.person())
+                return hadEnded
+                    ? request.redirect("/import", notice: "The file was deleted.") : await open(job, request)
+            },
+            PageRoute(.get, "/imports/{id}/rejected", access) { try await download(.rejected, $0) },
+            PageRoute(.get, "/imports/{id}/absent", access) { try await download(.absent, $0) },
         ]
-    }
-
-    private func page(_ request: PageRequest, _ values: Model, status: HTTPResponse.Status = .ok) -> Response {
-        var model = values
-        for name in ["keepBlank", "keepReachability", "correctCustomer", "ported"] {
-            model[name] = request.form.flag(name)
+        return routes.map { route in
+            PageRoute(route.method, route.path, route.access, formLimit: route.formLimit) { request in
+                do { return try await route.handle(request) } catch let problem as Problem {
+                    guard problem.code == .noSuchResource else { throw problem }
+                    // The usual words would not say why an import or its file is gone.
+                    throw Explanation(
+                        .notFound,
+                        problem.code.rawValue,
+                        "This is no longer here.",
+                        detail: problem.detail
+                    )
+                }
+            }
         }
-        for name in ["ocn", "source", "fileWarning"] { model[name] = request.form[name] ?? "" }
-        model["addCustomers"] = request.http.method == .get || request.form.flag("addCustomers")
-        model["canMigrate"] = PageRoute.admits(request.caller, .operation(.takeOverNumber))
-        model["migrate"] = request.form.flag("migrate") || request.query.flag("migrate")
-        model["isSample"] = request.http.method == .get && values["csv"] as? String != ""
-        (model["part"], model["sizeLimit"]) = ("\(TableForm.rowsOfPart)", "\(TableForm.sizeLimit)")
-        model["mark"] = RequestID.importMark
-        return request.page("import", title: "Import", model, status: status)
     }
 
-    private func take<List>(_ request: PageRequest, _ run: (TableUpload<List>) async throws -> Model) async throws
-        -> Response
+    static func path(_ id: Numbering.RequestID) -> String { "/imports/" + id.text.percentEncoded }
+
+    private func imports(_ request: PageRequest) -> Imports {
+        Imports(registry: registry, configuration: request.site.configuration.api)
+    }
+
+    private func id(_ request: PageRequest) throws -> Numbering.RequestID {
+        try request.parameter("id") { Numbering.RequestID($0) }
+    }
+
+    private func start(_ request: PageRequest, csv: String, problem: Explanation?) -> Response {
+        let isNew: Bool = request.http.method == .get
+        var model: Model = ImportForm.model(
+            try? ImportForm.settings(isNew ? request.query : request.form, request),
+            isNew: isNew,
+            request
+        )
+        (model["csv"], model["isSample"]) = (csv, isNew && !csv.isEmpty)
+        model["fileLimit"] = "\(request.site.configuration.api.imports.limits.fileSize)"
+        return request.page("import", title: "Import", model, problem: problem)
+    }
+
+    private func preview(_ body: Hummingbird.RequestBody, length: Int?, _ values: FormValues, _ request: PageRequest)
+        async throws
+        -> ImportJob
     {
-        let upload = await TableUpload<List>.latest(request)
-        return try await request.failing(on: { page($0, upload.model(problem: $1, results: nil), status: $1.status) }) {
-            page(request, upload.model(problem: nil, results: try await run(upload)))
+        // The form can be sent again with other text, so its own ID would name two imports.
+        let command = RegistryRequest(id: request.records.identifiers.requestID(), caller: try request.person())
+        return try await imports(request).start(body, length: length, ImportForm.settings(values, request), command)
+    }
+
+    private func paste(_ request: PageRequest) async throws -> Response {
+        let text: String = request.form.raw("csv") ?? ""
+        return try await request.failing(on: { start($0, csv: text, problem: $1) }) {
+            await open(
+                try await preview(
+                    Hummingbird.RequestBody(buffer: ByteBuffer(string: text)),
+                    length: nil,
+                    request.form,
+                    request
+                ),
+                request
+            )
         }
     }
 
-    private func sync(_ upload: TableUpload<NumberList>) async throws -> Model {
-        let (request, table) = (upload.request, try upload.table())
-        let (site, command, isDryRun) = (request.site, try request.command(), TableForm.isDryRun(request))
-        var options = NumberImportParser.Options()
-        (options.keepsBlank, options.keepsReachability) = (
-            request.form.flag("keepBlank"), request.form.flag("keepReachability")
-        )
-        options.correctsCustomers = request.form.flag("correctCustomer")
-        (options.addsCustomers, options.fields) = (request.form.flag("addCustomers"), request.customFields)
-        (options.ocn, options.lines) = (try upload.carrier(of: table), upload.lines)
-        let configuration = site.configuration.api.reading(in: request.country.plan)
-        let parser = try NumberImportParser(table, options, configuration: configuration, at: request.now)
-        let report = try await (isDryRun ? dryRun : orders).importNumbers(
-            parser.rows,
-            listsOverwrites: isDryRun,
-            command
-        )
-        let results = ImportResults(report, unread: parser.problems, of: table, upload)
-        try await results.note(.numbers, in: orders)
-        let changes = ImportedChanges(report: report, request: request)
-        var model = results.model(
-            changes.figures,
-            skipped: .init(parser.skipped, "skipped"),
-            warnings: parser.comparison.warnings
-        )
-        model.merge(changes.model(of: parser.rows)) { $1 }
-        if isDryRun, upload.lines.lowerBound == 1 {
-            let absent = await site.numbers.absent(
-                of: options.ocn,
-                caller: command.caller,
-                isListed: parser.comparison.lists
-            )
-            model["absent"] = absent?.sentence(writing: site.configuration.national)
-        }
-        model["reading"] = upload.reading(of: table) { $0.number }
-        model["undo"] = report.releasedBy.map(OrderPages.undoPath)
-        model["button"] = "Import numbers"
-        return model
+    private func upload(_ request: PageRequest) async throws -> Response {
+        let length: Int? = request.http.headers[.contentLength].flatMap { Int($0) }
+        let job: ImportJob = try await preview(request.http.body, length: length, request.query, request)
+        await job.wait(upTo: .seconds(1))
+        return Response(status: .created, headers: [.location: Self.path(job.summary.id)])
+    }
+
+    /// Most jobs end at once, and then need no page with a progress bar.
+    private func open(_ job: ImportJob, _ request: PageRequest) async -> Response {
+        await job.wait(upTo: .seconds(1))
+        return request.redirect(Self.path(job.summary.id))
+    }
+
+    private func show(_ request: PageRequest, problem: Explanation?) async throws -> Response {
+        let (summary, job) = try await imports(request).find(id(request), caller: request.person())
+        let page = ImportResults(summary, job, request)
+        var model: Model = page.model
+        model["problem"] = (problem ?? page.failure).map { AlertModel.make($0) }
+        return request.page("import-results", title: page.title, model, status: problem?.status ?? .ok)
+    }
+
+    private func download(_ list: Imports.List, _ request: PageRequest) async throws -> Response {
+        try await imports(request).download(list, of: id(request), caller: request.person())
     }
 }

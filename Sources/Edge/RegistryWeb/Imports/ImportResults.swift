@@ -2,79 +2,161 @@ import Formats
 import Numbering
 import NumberingLists
 import Registry
+import RegistryContract
 import RegistryHTTP
 
-/// The results that an import and a migration share.
-struct ImportResults<List: MappableList> {
-    private let report: ImportReport
-    private let table: ListTable<List>
-    private let upload: TableUpload<List>
-    private let rejections: [RejectionModel]
-    /// The header row of the file of rejected rows. Imports accept its last column, so it can be corrected and uploaded.
-    private let head: String
+/// The page of one import: its progress, or what it would do, or what it did.
+struct ImportResults {
+    private let summary: JobSummary
+    private let job: ImportJob?
+    private let outcome: ImportOutcome?
+    private let request: PageRequest
 
-    /// The `line` of each problem is an index into the table's records.
-    init(
-        _ report: ImportReport,
-        unread: [ImportReport.RowFailure],
-        of table: ListTable<List>,
-        _ upload: TableUpload<List>
-    ) {
-        (self.report, self.table, self.upload) = (report, table, upload)
-        let (header, reason) = (table.list.places.header, "reason")
-        let column = header.index(of: reason)
-        func text(_ fields: [String], adding more: [String] = []) -> String {
-            var writer = CSVWriter()
-            writer.write(fields.indices.filter { $0 != column }.map { fields[$0] } + more)
-            return String(decoding: writer.bytes.dropLast(), as: UTF8.self)
-        }
-        head = text(header.columns, adding: [reason])
-        rejections = (report.problems + unread).sorted { $0.line < $1.line }.map { problem in
-            let record = table.records[problem.line]
-            return RejectionModel(problem, line: record.line, text: text(record.fields), upload.request.site)
+    /// The most rows of a table. The downloads and the API have more.
+    static let rowLimit: Int = 500
+
+    init(_ summary: JobSummary, _ job: ImportJob?, _ request: PageRequest) {
+        (self.summary, self.job, self.request) = (summary, job, request)
+        outcome = summary.importState?.isEnd == true ? job?.outcome : nil
+        if let name = job?.settings.query.country {
+            request.country.follow(request.country.policy.plans.named(name)?.code)
         }
     }
 
-    private var request: PageRequest { upload.request }
+    private var kind: ImportKind { summary.importKind ?? .numbers }
+    private var state: ImportState { summary.importState ?? .done }
+    var title: String { ImportForm.title(kind) }
 
-    /// Adds a real run to the list of jobs.
-    func note(_ kind: JobSummary.Import, in orders: Orders) async throws {
-        guard !TableForm.isDryRun(request) else { return }
-        await orders.note(
-            kind,
-            report,
-            unread: rejections.count - report.problems.count,
-            remaining: upload.remainingRows,
-            reasons: rejections.map(\.summary),
-            try request.command()
-        )
+    var model: Model {
+        let settings: ImportSettings? = outcome?.settings ?? job?.settings
+        var model: Model = ImportForm.model(settings, request)
+        let canChange: Bool = state.isEnd && job?.hasFile == true
+        let isReading: Bool = state == .reading || state == .waiting
+        let own: Model = [
+            "path": ImportPages.path(summary.id), "heading": title, "file": summary.file ?? "", "state": state.words,
+            "actor": HistoryModel.name(ofActor: summary.actor), "started": request.site.timeModel(summary.createdAt),
+            "isDryRun": summary.isDryRun, "isRunning": !state.isEnd, "isReading": isReading, "canChange": canChange,
+            "canConfirm": canChange && state == .done, "total": "\(summary.total)", "position": "\(summary.position)",
+            "progress": (isReading ? "" : ProgressText.grouped(summary.position) + " of ")
+                + ProgressText.grouped(summary.total) + " rows",
+            "isUnfinished": state.isEnd && state != .done && !summary.isDryRun
+                && (state != .failed || summary.position > 0),
+            "undo": summary.released > 0 && state.isEnd && !summary.isDryRun ? OrderPages.undoPath(summary.id) : "",
+            "asksEncoding": outcome?.failure?.remedy?.setting == .encoding || settings?.encoding != nil,
+            "encoding": settings?.encoding ?? "", "hasSheets": outcome?.failure?.remedy?.setting == .sheet,
+            "sheets": (outcome?.failure?.remedy?.choices ?? []).map { ["name": $0] as Model },
+        ]
+        model.merge(own) { $1 }
+        guard state.isEnd else { return model }
+        if let outcome, let sketch = outcome.sketch, let settings, canChange {
+            model["mapping"] = MappingModel.make(sketch, targets: outcome.targets, settings.query)
+        }
+        if let outcome, outcome.failure == nil || outcome.rows > 0 {
+            model["results"] = results(outcome)
+        } else if outcome == nil {
+            model["record"] =
+                [
+                    "counts": JobPages.result(summary),
+                    "rejected": summary.rejected == 0 ? "" : ProgressText.grouped(summary.rejected),
+                    "reasons": summary.reasons.map { ["text": $0] as Model },
+                    "node": summary.node.map { "node \($0)" } ?? "its node",
+                ] as Model
+        }
+        return model
     }
 
-    func model(_ changes: [ImportFigure], skipped: ImportFigure, warnings: [String] = []) -> Model {
-        let main =
-            changes + [
-                ImportFigure(report.stranded, "left without a route"), ImportFigure(rejections.count, "rejected"),
-            ]
-        let others = [
-            ImportFigure(report.unchanged, "unchanged"), skipped,
+    /// Why the job failed, in terms of the menus below.
+    var failure: Explanation? {
+        guard let problem = outcome?.failure else { return nil }
+        var explanation = Explanation(problem)
+        switch problem.remedy?.setting {
+        case .columns, .statuses:
+            if problem.fieldError == nil || problem.fieldError == NumberColumnList.noColumn {
+                let menu: String = "Choose “Number or range” for that column below, then update the preview."
+                guard kind.isPrivate else { break }
+                explanation.say(
+                    "Which column has the numbers?",
+                    outcome?.sketch == nil ? "Start the table with a header row, such as number,cnam,type." : menu
+                )
+            } else if outcome?.sketch?.columns.contains(where: { $0.doubt != nil }) == true {
+                explanation.say(
+                    "Check the columns below.",
+                    "The marked columns could change what is imported. Choose what each one is, or ignore it."
+                )
+            } else if let error = problem.fieldError {
+                // The menus call the `state` field Status.
+                let rule: String = error.rule.replacing("to state, or to ignore", with: "to Status, or ignore it")
+                explanation.say("Check the columns below.", "The column \(error.field) \(rule).")
+            }
+        case .encoding: explanation.advice = "Or choose its encoding below."
+        case .country: explanation.advice = "If the list is not from North America, choose its country below."
+        default:
+            if problem.code == .unknownOutcome {
+                explanation.say("The import stopped partway."); explanation.advice = ""
+            }
+        }
+        return explanation
+    }
+
+    private func results(_ outcome: ImportOutcome) -> Model {
+        let (report, site, rejected) = (outcome.report, request.site, summary.rejected)
+        let changes: [ImportFigure] = [
+            ImportFigure(
+                report.changed - report.updated - outcome.released - report.aged,
+                kind == .migration ? summary.isDryRun ? "would change" : "changed" : "new"
+            ),
+            ImportFigure(report.aged, "already disconnected"), ImportFigure(report.updated, "changed"),
+            ImportFigure(outcome.released, "released"),
+            ImportFigure(outcome.newCustomers, "customers", one: "customer"),
+            ImportFigure(outcome.changedCustomers, "changed customers", one: "changed customer"),
+            ImportFigure(report.stranded, "left without a route"), ImportFigure(rejected, "rejected"),
+        ]
+        let others: [ImportFigure] = [
+            ImportFigure(report.unchanged, "unchanged"), ImportFigure(outcome.skipped, kind.skippedRows),
             ImportFigure(report.withoutCustomer, "without a customer"),
             ImportFigure(report.cleared, "values cleared", one: "value cleared"),
             ImportFigure(report.routes?.changed ?? 0, "with another route"),
         ]
-        // The button under a preview submits exactly what was previewed.
-        let own = [FormToken.field, "request", "run", "firstLine", "lastLine", "remaining"]
-        var previewed = request.form.pairs.filter { !own.contains($0.name) && !$0.value.isEmpty }
-        for guess in upload.guesses { previewed.append((name: "column", value: guess)) }
-        return [
-            "isDryRun": TableForm.isDryRun(request), "headingLine": "\(table.headingLine ?? 0)",
-            "headline": ImportFigure.sentence(main, otherwise: "No changes"), "others": ImportFigure.sentence(others),
-            "warnings": (warnings + report.warnings).map { ["text": $0] as Model },
-            "problems": rejections.map(\.row), "reasons": RejectionModel.groups(rejections, request.site),
-            "hasProblems": !rejections.isEmpty,
-            "head": head,
-            "guessed": (upload.sketch?.columns ?? []).filter(\.isGuess).map(\.name).joined(separator: ", "),
-            "unused": table.list.unusedColumns.joined(separator: ", "),
-            "previewed": previewed.map { ["name": $0.name, "value": $0.value] as Model },
+        let balance: [Model] = report.balance.map { line in
+            [
+                "carrier": line.group.ocn.map(site.carrier) ?? "none", "state": line.group.state.rawValue,
+                "inTable": ProgressText.grouped(line.listed), "inRegistry": ProgressText.grouped(line.standing),
+                "isEven": line.listed == line.standing,
+            ]
+        }
+        let columns: [TableSketch.Column] = outcome.sketch?.columns ?? []
+        let notes: [String] =
+            outcome.notes + [outcome.portNote { String($0.description.prefix(10)) }].compactMap(\.self)
+        let own: Model = [
+            "headline": ImportFigure.sentence(changes, otherwise: "No changes"),
+            "others": ImportFigure.sentence(others),
+            "warnings":
+                (outcome.warnings + report.warnings
+                + report.routeWarnings.map { $0.detail(site.configuration.national) }).map { ["text": $0] as Model },
+            "notes": notes.map { ["text": $0] as Model },
+            "reasons": outcome.reasons.map { RejectionModel.make($0, site) }, "hasProblems": rejected > 0,
+            "isCut": outcome.rejectedRows.isCut,
+            "absent": outcome.absent?.sentence(writing: site.configuration.national) ?? "",
+            "guessed": columns.filter(\.isGuess).map(\.name).joined(separator: ", "),
+            "suggested": columns.filter { $0.suggestion != nil }.map(\.name).joined(separator: ", "),
+            "unused": outcome.unusedColumns.joined(separator: ", "), "balance": balance, "hasBalance": !balance.isEmpty,
+            "hasNumbers": kind.isPrivate, "hasReadings": summary.isDryRun && !outcome.readings.isEmpty,
+            "readings": outcome.readings.map {
+                ["line": "\($0.line)", "written": $0.written, "result": $0.result] as Model
+            },
         ]
+        return own.merging(ImportedChanges(outcome: outcome, isDryRun: summary.isDryRun, request: request).model) { $1 }
+    }
+}
+
+extension ImportState {
+    var words: String {
+        switch self {
+        case .waiting: "waiting for other imports"
+        case .reading: "reading the file"
+        case .working: "running"
+        case .canceled: "stopped"
+        case .done, .failed, .interrupted: rawValue
+        }
     }
 }

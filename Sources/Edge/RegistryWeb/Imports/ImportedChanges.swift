@@ -1,62 +1,51 @@
-import Crypto
 import Formats
-import FoundationEssentials
 import Numbering
 import Registry
+import RegistryHTTP
 
-/// Shows what an import does to a carrier's numbers and customers.
+/// Shows what an import does to stored records and to customers.
 struct ImportedChanges {
-    let report: ImportReport
+    let outcome: ImportOutcome
+    let isDryRun: Bool
     let request: PageRequest
 
-    var figures: [ImportFigure] {
-        [
-            ImportFigure(report.changed - report.updated - report.released.count - report.aged, "new"),
-            ImportFigure(report.aged, "already disconnected"),
-            ImportFigure(report.updated, "changed"),
-            ImportFigure(report.released.count, "released"),
-            ImportFigure(report.newCustomers.count, "customers", one: "customer", list: "new-customers"),
-            ImportFigure(
-                report.changedCustomers.count,
-                "changed customers",
-                one: "changed customer",
-                list: "changed-customers"
-            ),
-        ]
-    }
-
-    func model(of rows: [NumberImportRow]) -> Model {
-        let isDryRun = TableForm.isDryRun(request)
-        let changed = report.changedCustomers.map { change in
+    var model: Model {
+        let (report, limit) = (outcome.report, ImportResults.rowLimit)
+        let changed: [String] = report.changedCustomers.prefix(limit).map { change in
             let fields = change.fields.map { "\($0.label) \($0.old.map { "from \($0) to " } ?? "")\($0.new ?? "")" }
-            return (change.old.key, change.old.label + ": " + fields.joined(separator: "; "))
+            return change.old.label + ": " + fields.joined(separator: "; ")
         }
-        let failed = Set(report.problems.map(\.line))
-        let accepted = isDryRun ? [] : rows.filter { !failed.contains($0.line) }.map(\.number).sorted()
+        // Numbers with the same changes share a row, so more of them fit.
+        let (overwrites, replaced) = (
+            report.overwrites.prefix(10 * limit), isDryRun ? report.replaced.prefix(limit) : []
+        )
+        let others: [Model] = replaced.flatMap { record, changes in
+            changes.map {
+                ["record": record, "label": FieldWords.label($0.field), "old": $0.old ?? "", "new": $0.new ?? ""]
+            }
+        }
+        let added: [String] = report.newCustomers.prefix(limit).map(\.label)
         return [
-            "overwrites": request.site.folded(report.overwrites.map(row)), "hasOverwrites": !report.overwrites.isEmpty,
-            "imported": request.site.folded(
-                accepted.map { OutcomeRow(number: $0, outcome: "", tag: "", isListed: true) }
-            ),
-            "hasImported": !accepted.isEmpty,
+            "overwrites": request.site.folded(overwrites.map(row)), "replaced": others,
+            "hasOverwrites": !overwrites.isEmpty || !others.isEmpty,
+            "hasMoreOverwrites": report.updated + outcome.released > overwrites.count + replaced.count,
             "customerLists": [
-                Self.list("changed-customers", isDryRun ? "to change" : "changed", changed),
                 Self.list(
-                    "new-customers",
-                    isDryRun ? "to add" : "added",
-                    report.newCustomers.map { ($0.key, $0.label) }
+                    "changed-customers",
+                    isDryRun ? "to change" : "changed",
+                    changed,
+                    of: outcome.changedCustomers
                 ),
-            ],
+                Self.list("new-customers", isDryRun ? "to add" : "added", added, of: outcome.newCustomers),
+            ].compactMap(\.self),
         ]
     }
 
-    /// The script needs the `keys` to count a customer once if it is in several batches.
-    private static func list(_ id: String, _ verb: String, _ customers: [(key: String, label: String)]) -> Model {
-        let keys = customers.map { Data(SHA256.hash(data: Array($0.key.utf8)).prefix(9)).base64EncodedString() }
+    private static func list(_ id: String, _ verb: String, _ labels: [String], of total: Int) -> Model? {
+        guard total > 0 else { return nil }
         return [
-            "id": id, "verb": verb, "isEmpty": customers.isEmpty, "isShort": (1...20).contains(customers.count),
-            "keys": keys.joined(separator: " "), "figure": ProgressText.grouped(customers.count),
-            "names": zip(keys, customers).prefix(500).map { ["key": $0, "label": $1.label] as Model },
+            "id": id, "verb": verb, "isShort": total <= 20, "hasMore": total > labels.count,
+            "figure": ProgressText.grouped(total), "names": labels.map { ["label": $0] as Model },
         ]
     }
 

@@ -1,21 +1,20 @@
 import Numbering
 import NumberingLists
+import RegistryContract
+import RegistryHTTP
 
 /// The part of an import page in which the user reviews how a file's columns, status values and line types are read.
 enum MappingModel {
     /// If more columns than this are not imported, they are folded away. A PBX's export can have a hundred.
     private static let shownIgnored = 6
 
-    static func make<List: MappableList>(
-        _ sketch: TableSketch,
-        as _: List.Type,
-        with more: [String],
-        _ form: FormValues
-    ) -> Model {
-        let fields =
-            (List.targets + more).map { ($0, label($0)) } + [
-                (ColumnMapping.ignore, "Ignore this column")
-            ]
+    static func make(_ sketch: TableSketch, targets: [String], _ query: RegistryContract.Model<API.ImportQuery>)
+        -> Model
+    {
+        let fields = targets.map { ($0, label($0)) } + [(ColumnMapping.ignore, "Ignore this column")]
+        // Each menu takes its pair. The others may be for values that only another file has.
+        var form: [String: [String]] = ["column": query.columns, "status": query.statuses, "lineType": query.lineTypes]
+            .mapValues(ImportSettings.items)
         let menus = sketch.columns.map { column -> (model: Model, isUsed: Bool) in
             let automatic = column.recognized.map { label($0) + (column.isGuess ? " (guessed)" : "") }
             var (model, isChosen) = menu(
@@ -23,24 +22,28 @@ enum MappingModel {
                 column.name,
                 automatic ?? (column.doubt == nil ? "Not imported" : "Choose what this is"),
                 fields,
-                form
+                &form
             )
             model["examples"] = column.examples.joined(separator: ", ")
-            (model["doubt"], model["isUnknown"]) = (column.doubt ?? "", column.doubt != nil)
-            return (model, isChosen || automatic != nil || column.doubt != nil)
+            let hint: String? = column.doubt ?? column.suggestion.map { "This looks like: \(label($0))." }
+            (model["doubt"], model["isUnknown"]) = (hint ?? "", column.doubt != nil)
+            return (model, isChosen || automatic != nil || hint != nil)
         }
         let ignored = menus.filter { !$0.isUsed }
         let isFolded = ignored.count > shownIgnored && ignored.count < menus.count
         var groups: [Model] = []
-        if let statuses = sketch.statuses { groups.append(statusGroup(statuses, form)) }
-        if let types = sketch.lineTypes { groups.append(lineTypeGroup(types, form)) }
+        if let statuses = sketch.statuses { groups.append(statusGroup(statuses, &form)) }
+        if let types = sketch.lineTypes { groups.append(lineTypeGroup(types, &form)) }
         return [
             "columns": menus.filter { $0.isUsed || !isFolded }.map(\.model), "isFolded": isFolded,
             "ignored": ignored.map(\.model), "ignoredCount": "\(ignored.count)", "groups": groups,
+            "others": form.sorted { $0.key < $1.key }.flatMap { name, pairs in
+                pairs.map { ["name": name, "value": $0] as Model }
+            },
         ]
     }
 
-    private static func statusGroup(_ statuses: [TableSketch.Value], _ form: FormValues) -> Model {
+    private static func statusGroup(_ statuses: [TableSketch.Value], _ form: inout [String: [String]]) -> Model {
         let words = ["available": "Skip these rows", "aging": "Disconnected"]
         let states = ColumnMapping.states.map {
             ($0 == "available" ? ColumnMapping.skip : $0, words[$0] ?? $0.capitalizedFirst)
@@ -51,17 +54,17 @@ enum MappingModel {
                 status.value,
                 status.recognized.map { words[$0] ?? $0.capitalizedFirst } ?? unknown,
                 states,
-                form
+                &form
             ).model
         }
         return ["id": "statuses", "title": "Status values", "menus": menus]
     }
 
-    private static func lineTypeGroup(_ values: [TableSketch.Value], _ form: FormValues) -> Model {
+    private static func lineTypeGroup(_ values: [TableSketch.Value], _ form: inout [String: [String]]) -> Model {
         let types = ColumnMapping.lineTypes.map { ($0, typeLabels[$0] ?? $0.capitalizedFirst) }
         let menus = values.map { type -> Model in
             let automatic = types.first { $0.0 == type.recognized }?.1
-            return menu("lineType", type.value, automatic ?? unknown, types, form).model
+            return menu("lineType", type.value, automatic ?? unknown, types, &form).model
         }
         return ["id": "line-types", "title": "Line types", "menus": menus]
     }
@@ -72,11 +75,19 @@ enum MappingModel {
         _ name: String,
         _ automatic: String,
         _ targets: [(name: String, label: String)],
-        _ form: FormValues
+        _ form: inout [String: [String]]
     ) -> (model: Model, isChosen: Bool) {
-        // Browsers change line breaks in form values, and a mapping ignores them anyway.
-        let options = targets.map { (value: name.filter { !$0.isNewline } + "=" + $0.name, text: $0.label) }
-        let chosen = form.all(field).first { value in options.contains { $0.value == value } }
+        // Browsers change line breaks in form values, and commas separate pairs. A mapping ignores both.
+        let options = targets.map {
+            (value: name.filter { !$0.isNewline && $0 != "," } + "=" + $0.name, text: $0.label)
+        }
+        let key = { (pair: String) in
+            pair.split(separator: "=", omittingEmptySubsequences: false).map { String($0).listKey }
+        }
+        let chosen: String? = options.first { option in
+            form[field, default: []].contains { key($0) == key(option.value) }
+        }?.value
+        form[field]?.removeAll { key($0) == chosen.map(key) }
         let choices = ([(value: "", text: automatic)] + options).map { option -> Model in
             ["value": option.value, "text": option.text, "isChosen": option.value == chosen]
         }

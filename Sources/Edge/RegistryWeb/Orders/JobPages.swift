@@ -13,16 +13,13 @@ struct JobPages: Sendable {
         [PageRoute(.get, "/jobs", .operation(.importNumbers), handle: list)]
     }
 
-    /// How long after its last batch an unfinished import counts as interrupted. A batch takes a few seconds.
-    private static let batchMilliseconds: Int64 = 30_000
-
-    private static func table(now: Timestamp) -> SortedList<JobSummary> {
+    private static func table() -> SortedList<JobSummary> {
         SortedList<JobSummary>(
             path: "/jobs",
             noun: "job",
             columns: [
                 .init(key: "job", title: "Job") { title($0) },
-                .init(key: "status", title: "Status") { status($0, now: now) },
+                .init(key: "status", title: "Status") { status($0) },
                 .init(title: "Result"), .init(key: "by", title: "Started by") { $0.actor },
                 .init(key: "started", title: "Started") { $0.createdAt.description },
                 .init(key: "total", title: "") { "\($0.total)" }, .init(key: "changed", title: "") { "\($0.done)" },
@@ -33,7 +30,7 @@ struct JobPages: Sendable {
 
     private func list(_ request: PageRequest) async throws -> Response {
         let (caller, site) = (try request.person(), request.site)
-        let table = Self.table(now: site.records.now)
+        let table = Self.table()
         let read: SortedList<JobSummary>.Reader = { cursor, limit, _ in
             var page = try await orders.list(after: cursor, limit: limit, withPreviews: false, caller: caller)
             while page.items.isEmpty, let next = page.next {
@@ -48,16 +45,17 @@ struct JobPages: Sendable {
     }
 
     private static func row(_ job: JobSummary, _ site: Site) -> Model {
-        let isUnfinished = !job.step.isEnd || job.remaining ?? 0 > 0
-        let isDone = job.step == .done && (job.remaining != nil || JobSummary.Import(rawValue: job.kind) == nil)
+        let isUnfinished = job.importState.map { $0 != .done } ?? !job.step.isEnd
+        let isDone = job.step == .done
+        let path: String =
+            job.importKind != nil
+            ? ImportPages.path(job.id) : job.isBackground ? "/orders/" + job.id.text.percentEncoded : ""
         let isRelease = job.kind == Order.Operation.release.rawValue && !job.isDryRun && job.done > 0
         return [
-            "name": title(job), "path": job.isBackground ? "/orders/" + job.id.text.percentEncoded : "",
-            "status": status(job, now: site.records.now), "class": isUnfinished ? "tag-warn" : isDone ? "tag-ok" : "",
+            "name": title(job), "path": path, "file": job.file ?? "",
+            "status": status(job), "class": isUnfinished ? "tag-warn" : isDone ? "tag-ok" : "",
             "result": result(job),
             "undo": isRelease && !isUnfinished || job.released > 0 ? OrderPages.undoPath(job.id) : "",
-            "reasons": job.reasons.map { ["text": $0] as Model }, "hasReasons": !job.reasons.isEmpty,
-            "hasMoreReasons": job.rejected > job.reasons.count,
             "rejected": job.rejected == 0 ? "" : ProgressText.grouped(job.rejected),
             "actor": HistoryModel.name(ofActor: job.actor) + (job.carrier.map { " at \(site.carrier($0))" } ?? ""),
             "started": site.timeModel(job.createdAt),
@@ -65,35 +63,23 @@ struct JobPages: Sendable {
     }
 
     private static func title(_ job: JobSummary) -> String {
-        switch JobSummary.Import(rawValue: job.kind) {
-        case .numbers: return "Import numbers"
-        case .blocks: return "Import blocks"
-        case .migration: return "Migrate an inventory"
-        case nil:
-            let operation = Order.Operation(rawValue: job.kind)
-            guard operation == .update else { return operation?.verb ?? job.kind }
-            if job.fields.count == 1, let edit = TagEdit(rawValue: job.fields[0]) {
-                return edit == .add ? "Add tags" : "Remove tags"
-            }
-            return "Update " + job.fields.map(FieldWords.label).joined(separator: ", ")
+        if let kind = job.importKind { return ImportForm.title(kind) }
+        let operation = Order.Operation(rawValue: job.kind)
+        guard operation == .update else { return operation?.verb ?? job.kind }
+        if job.fields.count == 1, let edit = TagEdit(rawValue: job.fields[0]) {
+            return edit == .add ? "Add tags" : "Remove tags"
         }
+        return "Update " + job.fields.map(FieldWords.label).joined(separator: ", ")
     }
 
-    private static func status(_ job: JobSummary, now: Timestamp) -> String {
-        guard JobSummary.Import(rawValue: job.kind) != nil else { return job.step.words(isDryRun: job.isDryRun) }
-        // Only the client that sends an import knows whether more chunks follow.
-        guard let remaining = job.remaining else { return "rows received" }
-        if remaining == 0 { return "done" }
-        return now < job.updatedAt.adding(milliseconds: batchMilliseconds) ? "running" : "interrupted"
+    private static func status(_ job: JobSummary) -> String {
+        job.importState?.words ?? job.step.words(isDryRun: job.isDryRun)
     }
 
-    private static func result(_ job: JobSummary) -> String {
+    static func result(_ job: JobSummary) -> String {
         let (done, total) = (ProgressText.grouped(job.done), ProgressText.grouped(job.total))
-        if let remaining = job.remaining, remaining > 0 {
-            return "\(total) of \(ProgressText.grouped(job.total + remaining)) rows processed, \(done) changed"
-        }
-        if job.remaining == nil, JobSummary.Import(rawValue: job.kind) != nil {
-            return "\(total) received, \(done) changed"
+        if job.remaining ?? 0 > 0 {
+            return "\(ProgressText.grouped(job.position)) of \(total) rows processed, \(done) changed"
         }
         return job.step == .listing ? "" : "\(done) of \(total) " + (job.isDryRun ? "would change" : "changed")
     }

@@ -137,7 +137,7 @@ struct PageResponder: HTTPResponder {
     }
 
     private func form(_ http: Request) async throws -> FormValues {
-        guard route.path != ChosenFile.path else {
+        guard route.path != ChosenFile.path, route.path != ImportPages.uploadPath else {
             return FormValues(FormToken.field + "=" + (http.headers[ChosenFile.tokenField] ?? "")) ?? FormValues()
         }
         let type = http.headers[.contentType]?.prefix { $0 != ";" }.lowercased() ?? ""

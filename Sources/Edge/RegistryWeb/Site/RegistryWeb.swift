@@ -76,7 +76,7 @@ public enum RegistryWeb {
             BlockPages(numbers: registry.numbers, blocks: registry.blocks, orderPages: orders).routes,
             orders.routes,
             JobPages(orders: registry.orders).routes,
-            ImportPages(orders: registry.orders, dryRun: registry.dryRun().orders, freeNumbers: registry.freeNumbers)
+            ImportPages(registry: registry)
                 .routes,
             ReportPages(reports: registry.reports).routes,
             ActivityPages(changes: registry.changes).routes,

@@ -1,9 +1,7 @@
 import ArgumentParser
-import FileImport
 import Foundation
 import Numbering
-import NumberingLists
-import RegistryClient
+import RegistryContract
 
 /// `e164 area import`.
 struct AreaImport: AsyncParsableCommand {
@@ -86,28 +84,9 @@ struct AreaImport: AsyncParsableCommand {
     }
 
     private func load(_ path: String) async throws {
-        try await client.run(change: { $0.prepareForRecordImport(concurrency: options.concurrency) }) { client in
-            var run = ImportRun(
-                path: path,
-                options: options,
-                mapping: try columns.mapping(),
-                confirmation: confirmation
-            )
-            let replaces = replacement.replace
-            if self.path != nil, country != nil {
-                run.mapping = try await ClusterPlans(client).mapping(run.mapping, country: country)
-            }
-            if run.mapping.plan.has(.builtIn) {
-                try await run.run(
-                    RecordImport<AreaCodeList, _, _>(areaCodesOf: client, replaces: replaces),
-                    through: client
-                )
-            } else {
-                try await run.run(
-                    RecordImport<CountryAreaCodeList, _, _>(areaCodesOf: client, replaces: replaces),
-                    through: client
-                )
-            }
-        }
+        var run = ImportRun(.areaCodes, path: path, options, columns: columns.column, columns.encoding)
+        run.query.country = self.path == nil ? nil : country
+        (run.query.replace, run.confirmation) = (replacement.replace, replacement.replace ? confirmation : nil)
+        try await run.run(client)
     }
 }

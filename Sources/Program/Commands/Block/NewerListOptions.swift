@@ -1,8 +1,4 @@
 import ArgumentParser
-import FileImport
-import Numbering
-import NumberingLists
-import RegistryClient
 
 /// The options of `e164 block import` that say how far a newer list may go.
 struct NewerListOptions: ParsableArguments {
@@ -26,32 +22,4 @@ struct NewerListOptions: ParsableArguments {
         )
     )
     var freeOmitted: [String] = []
-
-    func applyRenames(to comparison: inout BlockComparison) throws {
-        for pair in rename {
-            let sides = pair.split(separator: "=", maxSplits: 1).map(String.init)
-            guard sides.count == 2 else { throw UsageProblem("--rename must have the form OLD=NEW; it is '\(pair)'.") }
-            do throws(FieldError) { try comparison.rename(sides[0], to: sides[1]) } catch {
-                throw UsageProblem("--\(error.sentence).")
-            }
-        }
-    }
-
-    func omitted(from survey: CountryBlockSurvey, _ comparison: BlockComparison) throws -> [BlockPrefix] {
-        guard freeOmitted.isEmpty || survey.isComplete else {
-            throw UsageProblem(
-                "--free-omitted needs a list whose rows can all be read, or it would free their blocks. Leave it out and add --dry-run to see those rows."
-            )
-        }
-        let prefixes = try freeOmitted.map { text in
-            let digits = text.filter { !"+- ".contains($0) }
-            guard TelephoneNumber(digits: digits) != nil, comparison.covers(digits) else {
-                throw UsageProblem(
-                    "--free-omitted must be a prefix of the list's blocks with its country code, such as 44-7; it is '\(text)'."
-                )
-            }
-            return digits
-        }
-        return Set(prefixes.flatMap(comparison.omitted)).sorted()
-    }
 }

@@ -1,5 +1,4 @@
 import ArgumentParser
-import FileImport
 import Numbering
 import NumberingLists
 import RegistryClient
@@ -8,7 +7,7 @@ import Synchronization
 
 /// The numbering plans and the home country of a cluster.
 struct ClusterPlans {
-    private var plans: [NumberingPlan] = []
+    private(set) var plans: [NumberingPlan] = []
     private(set) var home = NumberingPlan.builtIn[0]
 
     init(_ client: RegistryClient, fromAnyCopy: Bool = false) async throws {
@@ -23,17 +22,20 @@ struct ClusterPlans {
         home = client.configuration.country.flatMap(plans.named) ?? home
     }
 
-    /// Returns a mapping for reading a file from a country, or else from the home country.
-    func mapping(_ given: ColumnMapping = ColumnMapping(), country: String?) throws -> ColumnMapping {
-        guard let plan = country.map(plans.named) ?? home else {
-            let known = plans.map(\.country).joined(separator: ", ")
-            throw UsageProblem(
-                "\(country ?? "") has no numbering plan. Add it with `e164 country add`, or use one of \(known)."
-            )
+    /// Reads a file as one from the home country. Without a node, a fault in the file is still reported first.
+    static func reading<List>(
+        with given: ColumnMapping,
+        _ client: RegistryClient,
+        _ read: (ColumnMapping) throws -> List
+    ) async throws -> List {
+        let known: ClusterPlans
+        do { known = try await ClusterPlans(client, fromAnyCopy: true) } catch {
+            _ = try read(given)
+            throw error
         }
-        var mapping = given
-        (mapping.plan, mapping.otherPlans) = (plan, plans)
-        return mapping
+        var mapping: ColumnMapping = given
+        (mapping.plan, mapping.otherPlans) = (known.home, known.plans)
+        return try read(mapping)
     }
 
     /// Names the other countries that a regulator's list covers, if they have no plan yet.
@@ -67,16 +69,4 @@ struct ImportCountryOptions: ParsableArguments {
         )
     )
     var country: String?
-
-    /// Adds the file's country and the custom fields to a mapping. A file that can't be opened is reported rather than a failed request.
-    func mapping(_ given: ColumnMapping, for path: String, _ client: RegistryClient) async throws -> ColumnMapping {
-        do {
-            var mapping = try await ClusterPlans(client).mapping(given, country: country)
-            mapping.customFields = try await client.customFields()
-            return mapping
-        } catch {
-            try FileProblem.check(path: path)
-            throw error
-        }
-    }
 }

@@ -48,7 +48,7 @@ struct CustomerPIN: AsyncParsableCommand {
         try await write.run { client in
             var texts = try NumberArguments.expanded(numbers)
             if let file {
-                var source = try list.open(file, for: .order)
+                var source = try await list.open(file, client)
                 texts += try source.next(atMost: Self.limit + 1)
                 guard !texts.isEmpty else { throw UsageProblem("\(file) has no numbers") }
             }

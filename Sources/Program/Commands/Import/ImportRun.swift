@@ -3,61 +3,20 @@ import FileImport
 import Formats
 import Foundation
 import Numbering
-import NumberingLists
 import RegistryClient
+import RegistryContract
+import Synchronization
 
-/// Options shared by all import commands.
-struct ImportRunOptions: ParsableArguments, Sendable {
-    @Option(help: ArgumentHelp("Write rejected rows to this file, with a column for the reason.", valueName: "file"))
-    var rejects: String?
-
-    @Option(
-        help: ArgumentHelp(
-            "Save progress in this file. [default: the imported file's name plus .e164-progress]",
-            valueName: "file"
-        )
-    )
-    var state: String?
-
-    @Flag(help: "Ignore saved progress and start over.")
-    var restart = false
-
-    @Option(help: "The number of rows per request.")
-    var chunk = 5_000
-
-    @Option(help: ArgumentHelp("The number of concurrent requests. [default: 2 per node]", valueName: "count"))
-    var concurrency: Int?
-
-    @Flag(name: .shortAndLong, help: "Don't print progress or a summary unless there is a problem.")
-    var quiet = false
-
-    func validate() throws {
-        guard (1...20_000).contains(chunk) else { throw ValidationError("--chunk must be from 1 to 20000") }
-        guard (1...256).contains(concurrency ?? 1) else { throw ValidationError("--concurrency must be from 1 to 256") }
-    }
-}
-
-/// Runs an import with a progress bar and prints its summary.
+/// Uploads a file, follows its job and prints the report. A node does the work.
 struct ImportRun: Sendable {
-    let path: String
-    let options: ImportRunOptions
-    var mapping = ColumnMapping()
-    /// A dry run saves no progress, because there is nothing to resume.
-    var isDryRun = false
-    /// Asks before existing values are overwritten, if the format has a preview.
-    var confirmation: Confirmation?
-    /// What to ask if more can be lost than the rows show.
-    var question: String?
-    var examination: FileExamination?
-
-    /// Help text about resuming and exit status, shared by all import commands.
+    /// Help text about the job and the exit status, shared by all import commands.
     static let discussion = """
-        Requests are spread across all nodes, so a node failure only slows the import down. Progress is saved next to \
-        the imported file, so you can resume an interrupted import by running the same command again. Importing the \
-        same file a second time makes no further changes.
+        The file is uploaded to a node, which imports it as a job. If that node fails, the command sends the file to \
+        another. Importing the same file a second time makes no further changes, so that also finishes an import that \
+        was stopped. A mapping is kept for your next file with the same headings.
 
-        The exit status is 1 if any row was rejected, or if the file is truncated or damaged. The other rows are still \
-        imported. The exit status is 69 if no node is available.
+        The exit status is 1 if the file was refused or any row was rejected. The other rows are still imported. The \
+        exit status is 69 if no node is available.
         """
 
     /// Help text about `--replace`.
@@ -74,175 +33,165 @@ struct ImportRun: Sendable {
         must be UTF-8, unless it has a byte order mark or you name its encoding with --encoding.
         """
 
-    /// Runs the import. `prepare` writes what the rows depend on, once the user has confirmed.
-    func run<Format: ImportFormat>(
-        _ format: Format,
-        through client: RegistryClient,
-        prepare: () async throws -> Void = {}
-    ) async throws {
-        try checkOutputs(client)
-        let nodes: Int = client.configuration.nodes.count
-        let steps = await InterruptibleSteps()
-        var run = self
-        run.examination = try await steps.run { [run] in
-            try FileExamination(path: path, as: Format.List.self, run.mapping)
-        }
-        for warning in run.examination?.warnings ?? [] { Terminal.complain(TextTable.printable(warning)) }
-        try await run.confirm(format, nodes: nodes)
-        if !isDryRun { try await prepare() }
-        let sender = isDryRun ? format.preview ?? format : format
-        try await steps.run { [run] in try await run.transfer(sender, nodes: nodes) }
-    }
+    private let path: String
+    private let options: ImportRunOptions
+    private let encoding: String?
+    private let id: RequestID = .random()
+    var query = Model<API.ImportQuery>()
+    /// Asks before existing values are overwritten. A script is never asked.
+    var confirmation: Confirmation?
+    /// Where to write the numbers that the file lacks.
+    var absent: String?
 
-    private var progressPath: String { options.state ?? path + ".e164-progress" }
-
-    private func checkOutputs(_ client: RegistryClient) throws {
-        try client.refuse(replacingCAWith: options.rejects, option: "--rejects")
-        for (option, output) in [("--rejects", options.rejects), ("--state", progressPath)] {
-            guard let output, PrivateFile.would(output, replace: path) else { continue }
-            throw UsageProblem("\(option) would replace \(output), which is the file to import. Choose another name.")
-        }
-        // Progress is deleted at the end, so its file must not be anything else.
-        guard let state: String = options.state else { return }
-        let isRejects: Bool =
-            options.rejects.map { URL(filePath: $0).standardized == URL(filePath: state).standardized } == true
-        if isRejects || FileManager.default.fileExists(atPath: state) && ImportProgress.load(path: state) == nil {
-            throw UsageProblem("--state would replace \(state), which is not saved progress. Choose another name.")
-        }
-    }
-
-    /// The nodes' warnings, without those that reading the file has already given.
-    private func warnings(in summary: ImportSummary) -> [String] {
-        (summary.warnings ?? []).filter { examination?.warnings.contains($0) != true }.map(TextTable.printable)
-    }
-
-    /// Says which of the carrier's numbers in service the file lacks.
-    private func absent(_ format: some ImportFormat) async throws -> String? {
-        guard let comparison = examination?.comparison else { return nil }
-        return try await (format as? NumberImport)?.absent(from: comparison)?.sentence()
-    }
-
-    private func settings(nodes: Int) -> ImportOptions {
-        var settings = ImportOptions()
-        settings.chunkSize = options.chunk
-        settings.concurrency = options.concurrency ?? 2 * nodes
-        settings.mapping = mapping
-        settings.examination = examination
-        return settings
-    }
-
-    /// Shows what the import would overwrite or clear, and asks whether to go on. A script is never asked.
-    private func confirm<Format: ImportFormat>(_ format: Format, nodes: Int) async throws {
-        guard let confirmation, confirmation.hasAudience, !isDryRun, let preview = format.preview else { return }
-        var bar = ProgressBar(noun: format.noun + " checked", isQuiet: options.quiet)
-        let summary: ImportSummary
-        do {
-            summary = try await preview.importTable(path: path, options: settings(nodes: nodes)) {
-                bar.show(count: $0.summary.rows, countHere: $0.summary.rows, fraction: $0.fraction)
-            }.summary
-            bar.end()
-        } catch let error as ImportInterruption {
-            bar.end()
-            throw error.cause
-        }
-        if let line = try await absent(format) { Terminal.say(line) }
-        let effects =
-            Self.effects(summary) + warnings(in: summary)
-            + summary.rejections.map { TextTable.printable("Rejected: " + $0.text) }
-        guard let overwritten = summary.overwritten else {
-            return try await confirmation.review(question) { effects }
-        }
-        printOverwrites(summary, of: format, with: Terminal.say)
-        for line in effects { Terminal.say(line) }
-        let releasing = summary.released.map { ", release \(ProgressText.grouped($0)) of them" } ?? ""
-        let clearing = summary.cleared.map { " and clear \(Self.values($0))" } ?? ""
-        try confirmation.ask(
-            question
-                ?? "Overwrite \(ProgressText.grouped(overwritten)) of the existing \(format.noun)\(releasing)\(clearing)?"
-        )
-    }
-
-    private func transfer<Format: ImportFormat>(_ format: Format, nodes: Int) async throws {
-        var settings = self.settings(nodes: nodes)
-        settings.progressPath = isDryRun ? nil : progressPath
-        settings.restarts = options.restart
-        settings.rejectsPath = options.rejects
-        var bar = ProgressBar(noun: format.noun, isQuiet: options.quiet)
-        var hasBegun = false
-        do {
-            let report = try await format.importTable(path: path, options: settings) { status in
-                if !hasBegun, status.resumedRows > 0, !options.quiet {
-                    let rows = ProgressText.grouped(status.resumedRows)
-                    Terminal.say("Resuming after \(rows) rows from an earlier run. Use --restart to start over.")
-                }
-                hasBegun = true
-                bar.show(
-                    count: status.summary.rows,
-                    countHere: status.summary.rows - status.resumedRows,
-                    fraction: status.fraction
-                )
-            }
-            bar.end()
-            let elapsed = bar.elapsed
-            try finish(
-                report,
-                of: format,
-                absent: isDryRun && !options.quiet ? await absent(format) : nil,
-                elapsed: elapsed
-            )
-        } catch let error as ImportInterruption {
-            bar.end()
-            for warning in warnings(in: error.summary) { Terminal.complain(warning) }
-            print(error.summary, of: format)
-            explainUndo(of: error.summary, id: error.id)
-            guard !Task.isCancelled else {
-                Terminal.say(
-                    "Stopped." + (isDryRun ? "" : " Run the same command to resume, or add --restart to start over.")
-                )
-                throw ExitCode(Interruption.status)
-            }
-            Terminal.complain("\(error.cause)")
-            let condition = ExitStatus(error) == .notAllowed ? ", with a login or API key that allows it" : ""
-            Terminal.say("The import stopped. Run the same command again to resume\(condition).")
-            throw ExitStatus(error).code
-        }
-    }
-
-    private func finish(_ report: ImportReport, of format: some ImportFormat, absent: String?, elapsed: Duration) throws
+    init(_ kind: ImportKind, path: String, _ options: ImportRunOptions, columns: [String], _ encoding: EncodingOptions)
     {
-        for warning in warnings(in: report.summary) { Terminal.complain(warning) }
-        let hasLosses =
-            report.summary.rejected > 0 || report.summary.released != nil || report.summary.routes?.lost ?? 0 > 0
-        if !options.quiet || report.end != .complete || hasLosses {
-            print(report.summary, of: format)
-            if let absent { Terminal.say(absent) }
-            explainUndo(of: report.summary, id: report.id)
-            if report.summary.rows == 0 { Terminal.say("The file has no rows after the header.") }
-            if report.lacksStatus { Terminal.say("The file has no status column, so every number counts as assigned.") }
-            if !report.unusedColumns.isEmpty {
-                Terminal.say("Ignored columns: \(report.unusedColumns.joined(separator: ", ")).")
+        (self.path, self.options, self.encoding) = (path, options, encoding.name)
+        let (file, sheet) = FileSource.parts(of: path)
+        (query.kind, query.name, query.sheet) = (kind, String(URL(filePath: file).lastPathComponent.prefix(255)), sheet)
+        (query.columns, query.forgetMapping) = (Self.list(columns), options.forgetMapping ? true : nil)
+    }
+
+    /// Joins a repeated option. Headings and names are compared without their punctuation.
+    static func list(_ items: [String]) -> String? {
+        items.isEmpty ? nil : items.map { $0.replacing(",", with: " ") }.joined(separator: ",")
+    }
+
+    func run(_ options: ClientOptions, before: (RegistryClient) async throws -> Void = { _ in }) async throws {
+        try await options.run(change: { $0.rounds = 40 }) { client in
+            let file = try FileSource(path: path)
+            let lists = ImportLists(rejects: self.options.rejects, absent: absent)
+            try lists.check(client, input: path)
+            try await before(client)
+            let (steps, start) = (await InterruptibleSteps(), ContinuousClock.now)
+            var preview: FollowedImport?
+            if let confirmation, confirmation.hasAudience, !query.dryRun {
+                let job = try await steps.run { try await finish(nil, file, isDryRun: true, client) }
+                do { try await ask(about: job, confirmation) } catch {
+                    await job.discard()
+                    throw error
+                }
+                preview = job
             }
-            let namesCustomers =
-                report.unusedColumns.contains(where: CustomerColumns.isName)
-                || report.summary.remedies?.contains(.addCustomers) == true
-            if format is NumberImport, !mapping.addsCustomers, namesCustomers {
-                Terminal.say("To add the file's customers too, pass --add-customers.")
+            try await steps.run { [preview] in
+                let job: FollowedImport = try await finish(preview, file, isDryRun: query.dryRun, client)
+                try await lists.save(of: job)
+                if query.dryRun { await job.discard() }
+                try report(job.model, elapsed: .now - start)
             }
-            let rows = report.summary.rows - report.resumedRows
-            let rate = Int(Double(rows) / max(elapsed.seconds, 0.001))
-            let note = report.resumedRows > 0 ? " (\(ProgressText.grouped(rows)) rows in this run)" : ""
-            Terminal.say("Took \(elapsed.plainText), \(ProgressText.grouped(rate)) rows/s\(note).")
         }
-        switch report.end {
-        case .complete where report.summary.rejected == 0: return
-        case .complete: break
-        case .truncated:
-            Terminal.complain("\(path) is truncated: it ends in the middle of a row. The complete rows were imported.")
-        case .damaged:
-            Terminal.complain(
-                "\(path) is damaged: the rest of its compressed data can't be read. The readable rows were imported."
+    }
+
+    /// Confirms the preview or uploads the file, and waits for the job's end. If its node is lost, another gets the file.
+    private func finish(_ preview: FollowedImport?, _ file: FileSource, isDryRun: Bool, _ client: RegistryClient)
+        async throws -> FollowedImport
+    {
+        var attempt: Int = 0
+        while true {
+            let confirmed: FollowedImport? = attempt == 0 ? try await preview?.confirmed() : nil
+            var job: FollowedImport =
+                if let confirmed { confirmed } else {
+                    try await upload(file, isDryRun: isDryRun, attempt: attempt, client)
+                }
+            let isLost: Bool = try await !job.follow(isQuiet: options.quiet)
+            attempt += 1
+            let isNodesFault: Bool = job.model.state == .interrupted || job.model.problem?.status ?? 0 >= 500
+            guard isLost || isNodesFault, !Task.isCancelled else { return job }
+            guard attempt <= 2 * client.configuration.nodes.count else {
+                throw ExitStatus.unavailable.error("No node could finish the import. Run the same command again.")
+            }
+            Terminal.say("\(client.configuration.nodes[job.node]) could not finish the import. Sending the file again.")
+        }
+    }
+
+    private func upload(_ file: FileSource, isDryRun: Bool, attempt: Int, _ client: RegistryClient) async throws
+        -> FollowedImport
+    {
+        var request: ClientRequest = client.v1.imports.start.request((), id: id) {
+            $0 = query
+            $0.dryRun = isDryRun
+        }
+        let bar: Mutex<ProgressBar> = Mutex(ProgressBar(noun: "kB sent", isQuiet: options.quiet))
+        defer { bar.withLock { $0.end() } }
+        request.file = .init(contentType: "text/csv" + (encoding.map { "; charset=" + $0 } ?? ""), size: file.size) {
+            offset in
+            bar.withLock {
+                $0.show(
+                    count: offset >> 10,
+                    countHere: offset >> 10,
+                    fraction: Double(offset) / Double(max(file.size, 1))
+                )
+            }
+            return try file.read(at: offset, count: min(1 << 18, file.size - offset))
+        }
+        request.timeout = request.timeout.map { $0 + .seconds(file.size / 100_000) }
+        request.preferredNode = attempt == 0 ? nil : attempt % client.configuration.nodes.count
+        do {
+            let response: ClientResponse = try await client.send(request)
+            return FollowedImport(model: try client.model(response), node: response.node, client: client)
+        } catch {
+            if Task.isCancelled { throw ExitStatus.interrupted.error("Stopped during the upload.") }
+            if case .unknownOutcome(_, let cause) = error {
+                throw ExitStatus.unknown.error("The upload failed (\(cause)). Run the same command again.")
+            }
+            throw error
+        }
+    }
+
+    /// Shows what the import would overwrite or clear, and asks whether to go on.
+    private func ask(about preview: FollowedImport, _ confirmation: Confirmation) async throws {
+        try failIfStopped(preview.model)
+        guard let printer = ImportPrinter(preview.model) else {
+            throw ExitStatus.refused.error("The preview is gone. Try again.")
+        }
+        let freeing: String? = query.freeOmitted.map { _ in "Import the list, and free the blocks that it omits?" }
+        let lines: [String] =
+            printer.effects + printer.warnings + printer.reasons.map { "Rejected: " + $0 }
+        guard let question = printer.question else {
+            for line in printer.notes { Terminal.say(line) }
+            return try await confirmation.review(freeing) { lines }
+        }
+        for line in printer.overwrites + printer.notes + lines { Terminal.say(line) }
+        try confirmation.ask(freeing ?? question)
+    }
+
+    private func report(_ job: Model<API.Import>, elapsed: Duration) throws {
+        if let printer = ImportPrinter(job) {
+            for warning in printer.warnings { Terminal.complain(warning) }
+            if !options.quiet || printer.hasLosses || job.state != .done {
+                printer.print()
+                for line in printer.advice(on: query, rejects: options.rejects, absent: absent) { Terminal.say(line) }
+                let rate = Int(Double(job.position) / max(elapsed.seconds, 0.001))
+                Terminal.say("Took \(elapsed.plainText), \(ProgressText.grouped(rate)) rows/s.")
+            }
+        } else if job.state == .done {
+            Terminal.say(
+                "\(job.changed) of \(job.total) rows changed, and \(job.rejected) were rejected. An erasure has deleted the report."
             )
         }
-        throw ExitStatus.refused.code
+        try failIfStopped(job)
+        guard job.rejected == 0 else { throw ExitStatus.refused.code }
+    }
+
+    private func failIfStopped(_ job: Model<API.Import>) throws {
+        guard job.state != .done else { return }
+        guard let problem = job.problem else {
+            Terminal.say("Stopped." + (job.isDryRun ? "" : " Run the same command to finish the import."))
+            throw Task.isCancelled ? ExitCode(Interruption.status) : ExitStatus.refused.code
+        }
+        let columns: String = "To map a column, use --column NAME=FIELD or --column NAME=ignore."
+        let advice: String =
+            switch problem.remedy {
+            case .columns: columns
+            case .statuses: columns + " To map a status, use --status VALUE=STATE."
+            case .encoding: "Or name its encoding, as in --encoding \(problem.choices?.first ?? "windows-1252")."
+            case .sheet: "Name a sheet as in '\(FileSource.parts(of: path).file)#\(problem.choices?.first ?? "")'."
+            case .country: "If the list is not from North America, name its country with --country."
+            case .layout: "If several layouts fit it, choose one with --layout."
+            case nil: ""
+            }
+        let value: String = problem.json["value"]?.text.map { "; it is '\($0)'" } ?? ""
+        let cause: String = problem.detail + value + (problem.detail.hasSuffix(".") && value.isEmpty ? "" : ".")
+        let status = ExitStatus(ClientError.refused(Problem(item: problem.json)))
+        throw status.error(TextTable.printable("\(path): \(cause)" + (advice.isEmpty ? "" : " " + advice)))
     }
 }

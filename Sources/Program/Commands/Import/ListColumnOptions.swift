@@ -13,7 +13,5 @@ struct ListColumnOptions: ParsableArguments, Sendable {
 
     @OptionGroup var encoding: EncodingOptions
 
-    func mapping() throws -> ColumnMapping { try MappingOptions.mapping(columns: column, encoding) }
-
-    func validate() throws { _ = try mapping() }
+    func validate() throws { _ = try MappingOptions.mapping(columns: column, encoding) }
 }

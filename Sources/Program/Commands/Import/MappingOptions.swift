@@ -1,6 +1,7 @@
 import ArgumentParser
 import Numbering
 import NumberingLists
+import RegistryContract
 
 /// Options that name the encoding of another system's file, and map its columns, status values and line types.
 struct MappingOptions: ParsableArguments, Sendable {
@@ -30,8 +31,11 @@ struct MappingOptions: ParsableArguments, Sendable {
 
     @OptionGroup var encoding: EncodingOptions
 
-    func mapping() throws -> ColumnMapping {
-        try Self.mapping(columns: column, states: status, lineTypes: lineType, encoding)
+    /// Returns an import with these options.
+    func run(_ kind: ImportKind, path: String, _ options: ImportRunOptions) -> ImportRun {
+        var run = ImportRun(kind, path: path, options, columns: column, encoding)
+        (run.query.statuses, run.query.lineTypes) = (ImportRun.list(status), ImportRun.list(lineType))
+        return run
     }
 
     static func mapping(columns: [String], states: [String] = [], lineTypes: [String] = [], _ encoding: EncodingOptions)
@@ -46,5 +50,5 @@ struct MappingOptions: ParsableArguments, Sendable {
         }
     }
 
-    func validate() throws { _ = try mapping() }
+    func validate() throws { _ = try Self.mapping(columns: column, states: status, lineTypes: lineType, encoding) }
 }

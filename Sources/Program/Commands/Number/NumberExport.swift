@@ -1,6 +1,7 @@
 import ArgumentParser
 import FileImport
 import Formats
+import Foundation
 import Numbering
 import RegistryClient
 import RegistryContract
@@ -60,21 +61,22 @@ struct NumberExport: AsyncParsableCommand {
     func run() async throws {
         try await client.run { client in
             try client.refuse(replacingCAWith: file, option: "--file")
-            let columns = try await columns(client)
+            let columns: [String]? = try await client.columns(named: fields)
             let output = try file.map { try PrivateFile(path: $0) }
             var (count, sealedCount) = (0, 0)
-            let format = format ?? (file?.lowercased().hasSuffix(".xlsx") == true ? .xlsx : .csv)
-            var writer = TableWriter.Format(rawValue: format.rawValue).map { TableWriter($0, columns: columns) }
-            for try await page in client.v1.numbers.list.pages({ $0.filters = holdings.filters }) {
-                let records = page.items.map(\.json)
-                try NumberExport.write(text(records, columns, &writer), to: output)
-                count += records.count
-                sealedCount += records.count { NumberTable.hasPlaceholder($0, columns: columns) }
+            func write(_ bytes: [UInt8], numbers: Int, sealed: Int) throws {
+                if let output { try output.write(bytes) } else { StandardOutput.write(bytes) }
+                (count, sealedCount) = (count + numbers, sealedCount + sealed)
                 if !quiet, Terminal.isInteractive, file != nil {
                     Terminal.show("\r\(ProgressText.grouped(count)) numbers")
                 }
             }
-            try NumberExport.write(writer?.finish() ?? [], to: output)
+            let format = format ?? (file?.lowercased().hasSuffix(".xlsx") == true ? .xlsx : .csv)
+            if format == .json {
+                try await exportJSON(columns, client, write)
+            } else {
+                try await exportTable(isWorkbook: format == .xlsx, client, write)
+            }
             try output?.finish()
             if !quiet {
                 if Terminal.isInteractive { Terminal.show("\r") }
@@ -91,30 +93,42 @@ struct NumberExport: AsyncParsableCommand {
         }
     }
 
-    private func columns(_ client: RegistryClient) async throws -> [String] {
-        if let chosen = try await client.columns(named: fields) { return chosen }
-        return try await ExportColumns(for: client.v1.sessions.whoAmI().identity.role, custom: client.customFields())
-            .names
+    private typealias Writer = (_ bytes: [UInt8], _ numbers: Int, _ sealed: Int) throws -> Void
+
+    /// The node writes the CSV. Only a workbook, or a page with sealed values, is read again.
+    private func exportTable(isWorkbook: Bool, _ client: RegistryClient, _ write: Writer) async throws {
+        var (cursor, workbook): (String?, TableWriter?) = (nil, nil)
+        repeat {
+            let page: ClientResponse = try await client.send(
+                client.v1.numbers.export.request(()) {
+                    ($0.filters, $0.fields, $0.paged, $0.cursor) = (holdings.filters, fields, true, cursor)
+                }
+            )
+            var (reader, sealed) = (CSVReader(), 0)
+            if isWorkbook || Data(page.body).range(of: Data(SealedPlaceholder.text.utf8)) != nil {
+                reader.read(page.body) { row in
+                    if row.fields.contains(SealedPlaceholder.text) { sealed += 1 }
+                    if isWorkbook, workbook?.write(row.fields) == nil {
+                        workbook = TableWriter(.xlsx, columns: row.fields)
+                    }
+                }
+            }
+            cursor = page.page.next
+            try write((cursor == nil ? workbook?.finish() : workbook?.take()) ?? page.body, page.page.count, sealed)
+        } while cursor != nil
     }
 
-    private func text(_ records: [JSONValue], _ columns: [String], _ writer: inout TableWriter?) -> [UInt8] {
-        guard writer != nil else {
-            var lines: [UInt8] = []
-            for item in records { lines += selected(columns, of: item).bytes + [0x0A] }
-            return lines
+    private func exportJSON(_ columns: [String]?, _ client: RegistryClient, _ write: Writer) async throws {
+        for try await page in client.v1.numbers.list.pages({ $0.filters = holdings.filters }) {
+            var (lines, sealed): ([UInt8], Int) = ([], 0)
+            for item in page.items.map(\.json) {
+                let flat: JSONValue = NumberTable.flattened(item)
+                let chosen = columns?.map { JSONValue.Member($0, flat[$0] ?? .null) }
+                lines += (chosen.map(JSONValue.object) ?? item).bytes + [0x0A]
+                let values: [JSONValue] = (chosen ?? flat.members ?? []).map { $0.value.elements?.first ?? $0.value }
+                if values.contains(.string(SealedPlaceholder.text)) { sealed += 1 }
+            }
+            try write(lines, page.items.count, sealed)
         }
-        for item in records { writer?.write(NumberTable.row(item, columns: columns)) }
-        return writer?.take() ?? []
-    }
-
-    private func selected(_ columns: [String], of item: JSONValue) -> JSONValue {
-        guard fields != nil else { return item }
-        let flat = NumberTable.flattened(item)
-        return .object(columns.map { JSONValue.Member($0, flat[$0] ?? .null) })
-    }
-
-    private static func write(_ bytes: [UInt8], to output: PrivateFile?) throws {
-        guard let output else { return StandardOutput.write(bytes) }
-        try output.write(bytes)
     }
 }

@@ -1,7 +1,6 @@
 import ArgumentParser
-import FileImport
-import NumberingLists
-import RegistryClient
+import Numbering
+import RegistryContract
 
 /// `e164 number import`.
 struct NumberImportCommand: AsyncParsableCommand {
@@ -23,7 +22,7 @@ struct NumberImportCommand: AsyncParsableCommand {
             number is applied.
 
             A status column can make a number assigned, suspended, intermediate, reserved or administrative. A \
-            disconnected line is released. A number that the file lacks is counted in the preview, and stays as it is.
+            disconnected line is released. A number that the file lacks stays as it is, and --absent lists it.
 
             \(ImportRun.files)
 
@@ -45,6 +44,9 @@ struct NumberImportCommand: AsyncParsableCommand {
     @Flag(help: "Add the customers that the file names, and update those that you have.")
     var addCustomers = false
 
+    @Option(help: ArgumentHelp("Write your numbers in service that the file lacks to this file.", valueName: "file"))
+    var absent: String?
+
     @OptionGroup var customerChange: CustomerChangeOptions
     @OptionGroup var origin: ImportCountryOptions
     @OptionGroup var dryRun: DryRunOptions
@@ -54,25 +56,12 @@ struct NumberImportCommand: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func run() async throws {
-        try await client.run(change: dryRun.applyToImport) { client in
-            var mapping = try await origin.mapping(mapping.mapping(), for: path, client)
-            mapping.addsCustomers = addCustomers
-            var format = NumberImport(
-                client: client,
-                keepsBlank: keepBlank,
-                addsCustomers: addCustomers,
-                country: origin.country
-            )
-            format.keepsReachability = customerChange.keepReachability
-            format.correctsCustomers = customerChange.correctCustomer
-            try await ImportRun(
-                path: path,
-                options: options,
-                mapping: mapping,
-                isDryRun: dryRun.isOn,
-                confirmation: confirmation
-            )
-            .run(format, through: client)
-        }
+        var run: ImportRun = mapping.run(.numbers, path: path, options)
+        (run.query.dryRun, run.query.country) = (dryRun.isOn, origin.country)
+        (run.query.blankCells, run.query.addCustomers) = (keepBlank ? .keep : .clear, addCustomers)
+        run.query.keepReachability = customerChange.keepReachability
+        run.query.correctCustomer = customerChange.correctCustomer
+        (run.confirmation, run.absent) = (confirmation, absent)
+        try await run.run(client)
     }
 }

@@ -60,7 +60,7 @@ struct NumberLookUp: AsyncParsableCommand {
         var known = 0
         var count = 0
         try await client.run { client in
-            var source = try file.map { try list.open($0, for: .lookUp) }
+            var source: NumberFile? = if let file { try await list.open(file, for: .lookUp, client) } else { nil }
             var rest = try NumberArguments.expanded(numbers)[...]
             try await RecordPrinter("number", columns: columns, output).list { body in
                 while true {

@@ -1,9 +1,6 @@
 import ArgumentParser
-import FileImport
-import Foundation
 import Numbering
-import NumberingLists
-import RegistryClient
+import RegistryContract
 
 /// `e164 number migrate`.
 struct NumberMigrate: AsyncParsableCommand {
@@ -64,23 +61,9 @@ struct NumberMigrate: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await client.run(change: dryRun.applyToImport) { client in
-            let format = InventoryImport(
-                client: client,
-                ocn: ocn.flatMap { OCN(written: $0) },
-                source: URL(filePath: path).lastPathComponent,
-                country: origin.country
-            )
-            var mapping = try await origin.mapping(mapping.mapping(), for: path, client)
-            (mapping.carriers, mapping.isPorted) = (try await client.carrierNames(in: mapping.plan.country), ported)
-            try await ImportRun(
-                path: path,
-                options: options,
-                mapping: mapping,
-                isDryRun: dryRun.isOn,
-                confirmation: confirmation
-            )
-            .run(format, through: client)
-        }
+        var run: ImportRun = mapping.run(.migration, path: path, options)
+        (run.query.dryRun, run.query.country) = (dryRun.isOn, origin.country)
+        (run.query.ocn, run.query.ported) = (ocn.flatMap { OCN(written: $0) }, ported)
+        try await run.run(client)
     }
 }

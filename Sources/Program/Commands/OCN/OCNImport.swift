@@ -1,6 +1,6 @@
 import ArgumentParser
-import FileImport
-import RegistryClient
+import Numbering
+import RegistryContract
 
 /// `e164 ocn import`.
 struct OCNImport: AsyncParsableCommand {
@@ -33,10 +33,8 @@ struct OCNImport: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func run() async throws {
-        try await client.run(change: { $0.prepareForRecordImport(concurrency: options.concurrency) }) { client in
-            let format = RecordImport(carriersOf: client, replaces: replacement.replace)
-            try await ImportRun(path: path, options: options, mapping: columns.mapping(), confirmation: confirmation)
-                .run(format, through: client)
-        }
+        var run = ImportRun(.carriers, path: path, options, columns: columns.column, columns.encoding)
+        (run.query.replace, run.confirmation) = (replacement.replace, replacement.replace ? confirmation : nil)
+        try await run.run(client)
     }
 }

@@ -9,9 +9,4 @@ struct DryRunOptions: ParsableArguments {
     func apply(to configuration: inout ClientConfiguration) {
         configuration.isDryRun = isOn
     }
-
-    /// An import also tries its nodes for longer.
-    func applyToImport(_ configuration: inout ClientConfiguration) {
-        (configuration.isDryRun, configuration.rounds) = (isOn, 40)
-    }
 }

@@ -9,7 +9,8 @@ struct NumberFileOptions: ParsableArguments, Sendable {
         help: ArgumentHelp(
             """
             Read the numbers from this column of the file, such as 'extension=number' or '2=number'. For ranges, \
-            repeat the option with the fields from and to, or from and count. To ignore a column, use 'NAME=ignore'.
+            repeat the option with the fields from and to, or from and count. The field country says where each \
+            row's number is. To ignore a column, use 'NAME=ignore'.
             """,
             valueName: "name=field"
         )
@@ -21,11 +22,11 @@ struct NumberFileOptions: ParsableArguments, Sendable {
     func validate() throws { _ = try mapping() }
 
     /// Opens a list, unless a column has to be chosen or ignored first.
-    func open(_ path: String, for use: TableUse = .order) throws -> NumberFile {
-        var mapping = try mapping()
-        mapping.listUse = use
-        return try NumberFile(path: path, mapping: mapping) {
-            Terminal.complain("\(path): \($0)")
+    func open(_ path: String, for use: TableUse = .order, _ client: RegistryClient) async throws -> NumberFile {
+        var given: ColumnMapping = try mapping()
+        given.listUse = use
+        return try await ClusterPlans.reading(with: given, client) { mapping in
+            try NumberFile(path: path, mapping: mapping) { Terminal.complain("\(path): \($0)") }
         }
     }
 

@@ -18,7 +18,7 @@ struct OrderList: AsyncParsableCommand {
     func run() async throws {
         let columns =
             ["id", "kind", "state", "isDryRun", "total", "done", "rejected", "actor", "createdAt"]
-            + (list.output.format == .table ? ["ocn"] : [])
+            + (list.output.format == .table ? ["ocn", "name"] : [])
         try await list.run(\.orders.list, id: "id", columns: columns)
     }
 }

@@ -127,7 +127,7 @@ struct OrderPlace: AsyncParsableCommand {
 
     func run() async throws {
         try await client.run { client in
-            let listed = try file.map(parts(ofFile:))
+            let listed: [[String]]? = if let file { try await parts(ofFile: file, client) } else { nil }
             if operation != "allocate" {
                 let question: String? =
                     operation == "release" ? "Release these numbers? Their holders will lose them." : nil
@@ -194,8 +194,8 @@ struct OrderPlace: AsyncParsableCommand {
     }
 
     /// Reads a file's numbers as lists that each fit into one order.
-    private func parts(ofFile path: String) throws -> [[String]] {
-        var file = try list.open(path)
+    private func parts(ofFile path: String, _ client: RegistryClient) async throws -> [[String]] {
+        var file = try await list.open(path, client)
         var parts: [[String]] = []
         while case let texts = try file.next(atMost: API.Order.maximumListed), !texts.isEmpty { parts.append(texts) }
         guard !parts.isEmpty else { throw UsageProblem("The file contains no phone numbers.") }

@@ -23,7 +23,6 @@ package enum ExitStatus: Int32 {
         switch error {
         case let error as ClientError: self.init(error)
         case is UsageProblem: self = .usage
-        case let error as ImportInterruption: self.init(error.cause)
         case let problem as FileProblem where problem.isInterruption: self = .interrupted
         default: self = .refused
         }

@@ -123,7 +123,7 @@ struct PortResubmit: AsyncParsableCommand {
     @OptionGroup(title: PortRoutingOptions.title) var routing: PortRoutingOptions
 
     func run() async throws {
-        let (common, chosen) = (try routing.model(), try selection.model())
+        let (common, chosen) = (try routing.model(), try await selection.model(for: port))
         try await port.run(\.resubmit) {
             ($0.details, $0.selection, $0[text: \.dueAt]) = (details.model, chosen, due)
             $0.routing = Model { $0.routing = common }

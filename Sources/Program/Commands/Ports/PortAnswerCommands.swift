@@ -37,7 +37,7 @@ struct PortApprove: AsyncParsableCommand {
     func run() async throws {
         let warning: String = "Approve reversal \(port.subject)? Its numbers return to the losing carrier."
         guard try await !port.answersReversal(\.approve, asking: warning) else { return }
-        var (chosen, question) = (try selection.model(), "Approve the port-out of \(port.subject)?")
+        var (chosen, question) = (try await selection.model(for: port), "Approve the port-out of \(port.subject)?")
         if matching || !port.options.output.quiet {
             try await port.options.client.run { client in
                 // A key may be allowed to approve a port without reading it.
@@ -94,7 +94,7 @@ struct PortReject: AsyncParsableCommand {
         guard let cause else {
             throw ValidationError("Specify --cause: " + PortCause.sentence(where: \.permitsRejection))
         }
-        var chosen: Model<API.PortSelection> = try selection.model()
+        var chosen: Model<API.PortSelection> = try await selection.model(for: port)
         if unanswered {
             try await port.options.client.run { client in
                 let byState = Dictionary(grouping: try await port.show(client).numbers ?? [], by: \.state)
@@ -146,7 +146,7 @@ struct PortCancel: AsyncParsableCommand {
 
     func run() async throws {
         guard try await !port.answersReversal(\.cancel) else { return }
-        let chosen: Model<API.PortSelection> = try selection.model()
+        let chosen: Model<API.PortSelection> = try await selection.model(for: port)
         try await port.run(\.cancel) { $0 = chosen }
     }
 }

@@ -13,7 +13,7 @@ struct PortFileOptions: ParsableArguments, Sendable {
         help: ArgumentHelp(
             """
             Read a column of the file as a field, such as 'extension=number' or '2=lrn'. Can be repeated. The fields \
-            are number, from, to, count, lrn, reachability, cnam, customer and ignore.
+            are number, from, to, count, country, lrn, reachability, cnam, customer and ignore.
             """,
             valueName: "name=field"
         )
@@ -30,20 +30,19 @@ struct PortFileOptions: ParsableArguments, Sendable {
             list: RoutedNumbers, routing: [Model<API.NumberRoutingDraft>]?
         )
     {
-        let given = try mapping()
-        // Without a node, a fault in the file is still reported first.
-        var (mapping, failure): (ColumnMapping, (any Error)?) = (given, nil)
-        do { mapping = try await ClusterPlans(client).mapping(given, country: nil) } catch { failure = error }
-        (mapping.listUse, mapping.now) = (use, .local)
-        let list: RoutedNumbers
-        do throws(NumberTexts.Problem) {
-            list = try RoutedNumbers(text, limit: PortRecord.maximumCount, mapping: mapping)
-        } catch {
-            if case .tooMany = error { throw PortPrinter.tooManyNumbers }
-            throw NumberFile.problem(error, at: path, advice: Self.advice)
+        var given: ColumnMapping = try mapping()
+        (given.listUse, given.now) = (use, .local)
+        let list: RoutedNumbers = try await ClusterPlans.reading(with: given, client) { mapping in
+            let list: RoutedNumbers
+            do throws(NumberTexts.Problem) {
+                list = try RoutedNumbers(text, limit: PortRecord.maximumCount, mapping: mapping)
+            } catch {
+                if case .tooMany = error { throw PortPrinter.tooManyNumbers }
+                throw NumberFile.problem(error, at: path, advice: Self.advice)
+            }
+            guard !list.texts.isEmpty else { throw PortPrinter.noNumbers }
+            return list
         }
-        guard !list.texts.isEmpty else { throw PortPrinter.noNumbers }
-        if let failure { throw failure }
         if let doubt = list.doubt { Terminal.complain("\(path): \(doubt) \(NumberFile.columnAdvice)") }
         if let values = list.groups.first?.values {
             let names = PortRouting.Changes.fields.filter(values.keys.contains).map(\.name).joined(separator: ", ")

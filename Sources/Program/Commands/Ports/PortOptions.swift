@@ -103,11 +103,13 @@ struct PortSelectionOptions: ParsableArguments {
         }
     }
 
-    func model() throws -> Model<API.PortSelection> {
+    func model(for port: PortOptions) async throws -> Model<API.PortSelection> {
         var chosen: [String] = try NumberArguments.expanded(numbers)
         if let file {
-            var reader = try list.open(file, for: .order)
-            chosen = try reader.next(atMost: PortRecord.maximumCount + 1)
+            try await port.options.client.run { client in
+                var reader: NumberFile = try await list.open(file, client)
+                chosen = try reader.next(atMost: PortRecord.maximumCount + 1)
+            }
             guard !chosen.isEmpty else { throw PortPrinter.noNumbers }
             guard chosen.count <= PortRecord.maximumCount else { throw PortPrinter.tooManyNumbers }
         }

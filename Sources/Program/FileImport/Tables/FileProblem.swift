@@ -15,9 +15,10 @@ package struct FileProblem: Error, Hashable, Sendable, CustomStringConvertible {
         self.description = description
     }
 
-    /// Names the file in an error that occurred while reading it. `usualEncoding` is the one to suggest.
-    init(_ error: any Error, path: String, usualEncoding: String? = nil) {
-        let choice: String = TextProblem.choice(naming: "--encoding ", usual: usualEncoding)
+    /// Names the file in an error that occurred while reading it.
+    init(_ error: any Error, path: String) {
+        let choice: String =
+            "name its encoding, as in --encoding windows-1252 (Americas, Western Europe), windows-1250 (Central Europe) or macintosh (Mac)"
         switch error {
         case let problem as FileProblem: self = problem
         case is CancellationError:

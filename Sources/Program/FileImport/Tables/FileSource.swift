@@ -6,15 +6,15 @@ import SystemPackage
 ///
 /// Reads are synchronous and short: at most 256 KB at a time, from a regular file. Each read checks for
 /// cancellation, which is how a signal stops the parsers that consume the file.
-final class FileSource: ByteSource {
-    let size: Int
+package final class FileSource: ByteSource, Sendable {
+    package let size: Int
     /// The sheet that the path names, as in `numbers.xlsx#Boston`.
-    let sheet: String?
+    package let sheet: String?
 
     private let path: String
     private let descriptor: Int32
 
-    init(path: String) throws(FileProblem) {
+    package init(path: String) throws(FileProblem) {
         let (file, sheet) = Self.parts(of: path)
         self.sheet = sheet
         let descriptor = open(file, O_RDONLY | O_CLOEXEC)
@@ -34,7 +34,7 @@ final class FileSource: ByteSource {
     }
 
     /// Separates the name of a workbook's sheet from a path. A file whose own name contains `#` takes precedence.
-    static func parts(of path: String) -> (file: String, sheet: String?) {
+    package static func parts(of path: String) -> (file: String, sheet: String?) {
         let marks = access(path, F_OK) == 0 ? [] : path.indices.filter { path[$0] == "#" }
         guard let mark = marks.first(where: { access(String(path[..<$0]), F_OK) == 0 }) else { return (path, nil) }
         return (String(path[..<mark]), String(path[mark...].dropFirst()))
@@ -42,25 +42,8 @@ final class FileSource: ByteSource {
 
     deinit { close(descriptor) }
 
-    func read(at offset: Int, count: Int) throws -> [UInt8] {
+    package func read(at offset: Int, count: Int) throws -> [UInt8] {
         try Task.checkCancellation()
-        return try [UInt8](unsafeUninitializedCapacity: count) { buffer, filled in
-            while filled < count {
-                let room = UnsafeMutableRawBufferPointer(
-                    rebasing: UnsafeMutableRawBufferPointer(buffer)[filled..<count]
-                )
-                let length: Int = try FileDescriptor(rawValue: descriptor).read(
-                    fromAbsoluteOffset: Int64(offset + filled),
-                    into: room
-                )
-                guard length > 0 else { break }
-                filled += length
-            }
-        }
+        return try FileDescriptor(rawValue: descriptor).bytes(at: offset, count: count)
     }
-}
-
-extension FileProblem {
-    /// Throws the reason that a table file can't be opened, if there is one.
-    package static func check(path: String) throws(FileProblem) { _ = try FileSource(path: path) }
 }

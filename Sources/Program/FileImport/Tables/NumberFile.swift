@@ -13,7 +13,7 @@ package struct NumberFile {
         "To choose a column, use --column NAME=number, with its heading or its position. To ignore one, use --column NAME=ignore."
 
     private enum Source {
-        case table(TableFile<NumberColumnList>)
+        case table(TableFile)
         case list(ArraySlice<String>)
     }
 
@@ -31,11 +31,11 @@ package struct NumberFile {
                 throw FileProblem(error, path: path)
             }
             if let doubts = survey?.doubts, !doubts.isEmpty { throw Self.problem(.doubts(doubts), at: path) }
-            source = .table(try TableFile(path: path, mapping: mapping, isList: NumberTexts.isList))
+            source = .table(try TableFile(path: path, mapping: mapping))
             return
         }
         let text: String = try Self.text(at: path, encoding: mapping.encoding)
-        let limit: Int = TableFile<NumberColumnList>.rangeLimit
+        let limit: Int = TableFile.rangeLimit
         do throws(NumberTexts.Problem) {
             source = .list(try NumberTexts.read(text, limit: limit, mapping: mapping, doubt: advise)[...])
         } catch {
@@ -44,11 +44,9 @@ package struct NumberFile {
     }
 
     /// Returns `nil` if neither a heading nor the user says which column has the numbers.
-    private static func table(at path: String, mapping: ColumnMapping) throws(FileProblem) -> TableFile<
-        NumberColumnList
-    >? {
+    private static func table(at path: String, mapping: ColumnMapping) throws(FileProblem) -> TableFile? {
         do {
-            return try TableFile(path: path, mapping: mapping, isList: NumberTexts.isList)
+            return try TableFile(path: path, mapping: mapping)
         } catch {
             if error.isAboutEncoding { throw error }
             return nil
@@ -95,9 +93,6 @@ package struct NumberFile {
                 } catch {
                     throw FileProblem(error, path: table.path)
                 }
-            }
-            guard table.end ?? .complete == .complete else {
-                throw FileProblem("\(table.path): the file is corrupt, or its last line is incomplete")
             }
             return texts
         }

@@ -237,6 +237,17 @@ extension Estate {
         }
         add(.plain, Request("GET /v1/orders"))
 
+        let (start, path) = ("POST /v1/imports", "/v1/imports/{id}")
+        var job = Request("POST /v1/numbers/import", csv: "number,notes\nnonsense,rejected\n")
+        job.idempotencyKey = "victims-import"
+        try await prepare(job, at: victim.node, token: managers[victim.ocn])
+        for route in [
+            "GET \(path)", "GET \(path)/rejected", "GET \(path)/absent", "POST \(path)/confirm", "DELETE \(path)",
+        ] {
+            add(.plain, Request(route, "victims-import"))
+        }
+        add(.plain, Request(start, query: ["kind=carriers", "dryRun=true"], csv: "ocn,company\n7777,New\n"))
+
         let (imports, migrates) = ("POST /v1/numbers/import", "POST /v1/numbers/take-over")
         let number = try await number(of: victim, ["notes": Self.rightGuess])
         add(

@@ -10,7 +10,8 @@ struct EveryEndpointTests {
     private static let refused: Set<String> = [
         "GET /v1/certificates/revoked.crl", "GET /v1/certificates/revoked.pem", "GET /v1/admissions/{key}",
         "DELETE /v1/accounts/{mail}/passkeys", "DELETE /v1/accounts/{mail}/identity", "DELETE /v1/sessions/{id}",
-        "POST /v1/customers", "POST /v1/mergers/{id}/stop",
+        "POST /v1/customers", "POST /v1/mergers/{id}/stop", "GET /v1/imports/{id}", "DELETE /v1/imports/{id}",
+        "GET /v1/imports/{id}/rejected", "GET /v1/imports/{id}/absent", "POST /v1/imports/{id}/confirm",
     ]
 
     @Test(

@@ -331,10 +331,6 @@ const prepareDrops = root => {
     const file = area.querySelector("input[type=file]");
     let menu, latest;
     const note = area.appendChild(element("p", { class: "warn-text mb-0", role: "status" }));
-    const warn = words => {
-      note.textContent = words;
-      if (text.form.elements.fileWarning) text.form.elements.fileWarning.value = words;
-    };
     // The menu stays, so that the user can choose again after seeing the text.
     const ask = (chosen, { name, label, prompt, options }) => {
       const select = element("select", { class: "form-select" }, ...[["", prompt], ...options].map(([value, words]) => element("option", { value }, words)));
@@ -350,7 +346,7 @@ const prepareDrops = root => {
       try { content = await readTable(chosen, area.closest("form"), choice, words => { warning = words; }); } catch (error) { failure = error; }
       // Arrow keys step through a menu faster than the node answers.
       if (turn !== latest) return;
-      warn(warning);
+      note.textContent = warning;
       if (!failure || failure.question) text.value = content ?? "";
       text.dispatchEvent(new Event("input", { bubbles: true }));
       if (failure?.question) {
@@ -416,7 +412,7 @@ const followReload = () => {
   const part = document.querySelector("[data-reload]");
   if (!part) return;
   const timer = setInterval(async () => {
-    // `nodeWatch` reports a node that does not respond.
+    // `node-watch.js` reports a node that does not respond.
     const response = await fetch(location.href).catch(() => {});
     if (!response?.ok) return;
     const page = new DOMParser().parseFromString(await response.text(), "text/html");
@@ -430,25 +426,10 @@ const followReload = () => {
   }, Number(part.dataset.reload) || 700);
 };
 
-// Download the rejected rows unchanged, with a reason column added.
-const prepareSaving = root => {
-  for (const button of root.querySelectorAll("[data-save]")) {
-    button.hidden = false;
-    button.addEventListener("click", () => {
-      const quote = text => /[",\n]/.test(text) ? '"' + text.replaceAll('"', '""') + '"' : text;
-      const table = document.querySelector(button.dataset.save);
-      const lines = [table.dataset.head, ...[...table.tBodies[0].rows].map(row => row.cells[2].textContent + "," + quote(row.cells[1].textContent))];
-      const link = element("a", { href: URL.createObjectURL(new Blob([lines.join("\n") + "\n"], { type: "text/csv" })), download: button.dataset.name });
-      link.click();
-      URL.revokeObjectURL(link.href);
-    });
-  }
-};
-
 const prepare = root => {
   tellTimes(root); countDown(root); prepareCopies(root); prepareLive(root); prepareMasks(root); prepareChecks(root);
   prepareKeypads(root); prepareQuestions(root); prepareForms(root); prepareSorting(root); prepareTicks(root); prepareDrops(root);
-  prepareGrid(root); prepareSaving(root);
+  prepareGrid(root);
 };
 
 // Follows a live page's stream, which has an event every second, and says when what it shows is not current.

@@ -1,0 +1,89 @@
+import Formats
+import Numbering
+import RegistryClient
+import RegistryContract
+
+/// An import, and the node that is asked about it.
+struct FollowedImport: Sendable {
+    private(set) var model: Model<API.Import>
+    let node: Int
+    let client: RegistryClient
+
+    /// After this many unanswered questions in a row, the node counts as lost.
+    private static let missLimit: Int = 5
+
+    init(model: Model<API.Import>, node: Int, client: RegistryClient) {
+        (self.model, self.node, self.client) = (model, node, client)
+    }
+
+    /// Asks every node, because only one has the report. Returns `nil` if none knows the import.
+    init?(_ id: String, _ client: RegistryClient) async {
+        var found: [(node: Int, model: Model<API.Import>)] = []
+        for node in client.configuration.nodes.indices {
+            if let model = try? await Self.ask(client.v1.imports.show.request(id), at: node, client) {
+                found.append((node, model))
+            }
+        }
+        guard
+            let best = found.first(where: { $0.model.report != nil })
+                ?? found.max(by: { $0.model.position < $1.model.position })
+        else { return nil }
+        self.init(model: best.model, node: best.node, client: client)
+    }
+
+    private static func ask(_ request: ClientRequest, at node: Int, _ client: RegistryClient) async throws(ClientError)
+        -> Model<API.Import>
+    {
+        try client.checked(try await client.value(request, at: node).get(), from: node)
+    }
+
+    func print(_ output: OutputOptions) {
+        let members = (model.json.members ?? []).filter { output.format == .json || $0.name != "report" }
+        RecordPrinter("id", columns: members.map(\.name), output).show(.object(members))
+        if output.format == .table, !output.quiet { ImportPrinter(model)?.print() }
+        if model.state == .interrupted {
+            Terminal.say("The import's node stopped. Import the file again to finish it.")
+        }
+    }
+
+    /// Returns `nil` if the node is gone, or no longer has the file.
+    func confirmed() async throws -> FollowedImport? {
+        do {
+            let job = try await Self.ask(client.v1.imports.confirm.request(model.id), at: node, client)
+            return FollowedImport(model: job, node: node, client: client)
+        } catch {
+            guard error.problem?.status ?? 404 == 404 else { throw error }
+            return nil
+        }
+    }
+
+    /// Stops the job, or deletes a preview's file. The node does the latter by itself later, so a failure is ignored.
+    func discard() async { _ = try? await Self.ask(client.v1.imports.cancel.request(model.id), at: node, client) }
+
+    /// Shows progress until the job ends. Returns `false` if the node is lost. Canceling the task stops the job.
+    mutating func follow(isQuiet: Bool, stopsJob: Bool = true) async throws -> Bool {
+        let noun: String = model.kind?.noun ?? "rows"
+        var (bar, misses) = (ProgressBar(noun: noun + (model.isDryRun ? " checked" : ""), isQuiet: isQuiet), 0)
+        defer { bar.end() }
+        while model.state?.isEnd == false {
+            let asked: ContinuousClock.Instant = .now
+            // A task of its own can still ask after Ctrl-C.
+            let answer = await Task { [self, isStopping = Task.isCancelled && stopsJob] in
+                if isStopping { await discard() }
+                return try await Self.ask(client.v1.imports.show.request(model.id) { $0.wait = 1 }, at: node, client)
+            }.result
+            switch answer {
+            case .success(let job): (model, misses) = (job, 0)
+            case .failure(let error):
+                if let status = (error as? ClientError)?.problem?.status, status != 404 { throw error }
+                misses += 1
+                guard misses < Self.missLimit else { return false }
+            }
+            let fraction: Double = Double(model.position) / Double(max(model.total, 1))
+            bar.show(count: model.position, countHere: model.position, fraction: fraction)
+            // Only the job's own node waits before it answers.
+            if model.state?.isEnd == false { try? await Task.sleep(until: asked + .milliseconds(500)) }
+        }
+        return true
+    }
+}
