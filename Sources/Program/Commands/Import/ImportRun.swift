@@ -162,6 +162,7 @@ struct ImportRun: Sendable {
                 for line in printer.advice(on: query, rejects: options.rejects, absent: absent) { Terminal.say(line) }
                 let rate = Int(Double(job.position) / max(elapsed.seconds, 0.001))
                 Terminal.say("Took \(elapsed.plainText), \(ProgressText.grouped(rate)) rows/s.")
+                if job.isDryRun { Terminal.say("Dry run: nothing was written.") }
             }
         } else if job.state == .done {
             Terminal.say(
