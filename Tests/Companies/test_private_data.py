@@ -276,7 +276,8 @@ class Kills(SealingTest):
         states = []
 
         def is_admitted():
-            companies = json.loads(alpha.attempt("company list --format json").stdout or "[]")
+            listing = alpha.attempt("company list --format json")
+            companies = [] if listing.returncode else json.loads(listing.stdout)
             news = re.search(r"\d+%|checking", companies[0]["privateData"]) if len(companies) == 1 else None
             if news and news[0] not in states:
                 states.append(news[0])
