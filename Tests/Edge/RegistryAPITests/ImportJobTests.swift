@@ -92,6 +92,15 @@ struct ImportJobTests {
         #expect(!rejected.contains("hunter2") && !job.text.contains("hunter2"))
     }
 
+    @Test("A secret's heading needs no spaces")
+    func joinedHeadings() async throws {
+        let job = try await run(
+            "number,SipPassword,AccountPIN,PasswordHash,Secretary\nnonsense1,hunter2,hunter2,hunter2,Ann\n"
+        )
+        let rejected = try await api.must(.get, path(job) + "/rejected", as: core.verizonToken).text
+        #expect(rejected.contains("\nnonsense1,,,,Ann,"), "\(rejected)")
+    }
+
     @Test(
         "The last row can stop a file, and nothing is written",
         arguments: [

@@ -24,7 +24,9 @@ package struct RejectedRows: Sendable {
         secretColumns = header.columns.indices.filter { place in
             let words: [String] = header.columns[place].split { !$0.isLetter }.map(String.init)
             return secrets.contains(header.columns[place].listKey)
-                || words.contains { ["pin", "password", "passcode", "secret"].contains($0) }
+                || words.contains {
+                    $0.contains("password") || ["pin", "passcode", "secret"].contains(where: $0.hasSuffix)
+                }
         }
         if isMarked { writer.writeByteOrderMark() }
         writer.write(header.columns.filter { $0 != "reason" } + ["reason"])
