@@ -29,7 +29,8 @@ struct ClusterPlans {
         _ read: (ColumnMapping) throws -> List
     ) async throws -> List {
         let known: ClusterPlans
-        do { known = try await ClusterPlans(client, fromAnyCopy: true) } catch {
+        // A list that leads to a write must not be read under an old plan.
+        do { known = try await ClusterPlans(client, fromAnyCopy: given.listUse == .lookUp) } catch {
             _ = try read(given)
             throw error
         }
