@@ -72,18 +72,7 @@ public struct ColumnPlaces: Hashable, Sendable {
     }
 
     /// Normalizes a column name for matching by lowercasing it and keeping only letters and digits.
-    static func plainName(_ heading: String) -> String {
-        // Statuses and countries come here for every row, and Unicode's properties are slow. A period may be a decimal point.
-        guard heading.utf8.allSatisfy({ $0 < 0x7F && $0 != UInt8(ascii: ".") }) else { return heading.listKey }
-        return String(unsafeUninitializedCapacity: heading.utf8.count) { key in
-            var count: Int = 0
-            for byte in heading.utf8 where (0x30...0x39).contains(byte) || (0x61...0x7A).contains(byte | 0x20) {
-                key[count] = byte | 0x20
-                count += 1
-            }
-            return count
-        }
-    }
+    static func plainName(_ heading: String) -> String { heading.listKey }
 
     /// The names of the table's columns that the import ignores. The `reason` column is not reported, because this
     /// program adds that column when it writes out rejected rows.

@@ -99,8 +99,20 @@ extension [String] {
 extension String {
     /// The letters and digits in lowercase, by which headings, statuses and names in lists are compared.
     package var listKey: String {
+        let plain: String = WrittenCode.plain(self)
+        // Statuses and countries come here for every row, and Unicode's properties are slow.
+        guard plain.utf8.contains(where: { $0 > 0x7E }) else {
+            return String(unsafeUninitializedCapacity: plain.utf8.count) { key in
+                var count: Int = 0
+                for byte in plain.utf8 where FieldText.isDigit(byte) || FieldText.isSmall(byte | 0x20) {
+                    key[count] = byte | 0x20
+                    count += 1
+                }
+                return count
+            }
+        }
         var key = ""
-        for scalar in WrittenCode.plain(self).unicodeScalars
+        for scalar in plain.unicodeScalars
         where scalar.properties.isAlphabetic || scalar.properties.numericType != nil {
             key += scalar.properties.lowercaseMapping
         }
