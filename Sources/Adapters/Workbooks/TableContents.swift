@@ -70,14 +70,20 @@ public final class TableContents<Source: ByteSource> {
         }
     }
 
+    /// Like `read`, but a file that is truncated or corrupt is an error.
+    package func readIntact() throws -> [UInt8]? {
+        let piece: [UInt8]? = try read()
+        guard piece != nil || end == .complete else { throw UnpackingProblem.damagedArchive }
+        return piece
+    }
+
     /// Returns all the remaining text. A file that is truncated or corrupt is an error.
     public func readAll() throws -> [UInt8] {
         var contents: [UInt8] = []
-        while let piece = try read() {
+        while let piece = try readIntact() {
             guard !Reading.isAbandoned else { throw CancellationError() }
             contents += piece
         }
-        guard end == .complete else { throw UnpackingProblem.damagedArchive }
         return contents
     }
 

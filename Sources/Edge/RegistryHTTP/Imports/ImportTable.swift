@@ -1,4 +1,3 @@
-import Compression
 import Formats
 import Numbering
 import NumberingLists
@@ -49,10 +48,7 @@ struct ImportTable<List: NumberingList>: Sendable {
         func unpack(upTo size: Int) throws -> Bool {
             while text.size < size {
                 guard !Reading.isAbandoned else { throw CancellationError() }
-                guard let piece = try contents.read() else {
-                    guard contents.end == .complete else { throw UnpackingProblem.damagedArchive }
-                    return false
-                }
+                guard let piece = try contents.readIntact() else { return false }
                 try text.append(piece)
             }
             return true

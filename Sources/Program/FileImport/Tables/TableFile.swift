@@ -1,4 +1,3 @@
-import Compression
 import Formats
 import Numbering
 import NumberingLists
@@ -28,11 +27,7 @@ final class TableFile {
                 isList: NumberTexts.isList
             )
             try contents.refuseAmbiguity()
-            let rows = TableRows(TableReader(NumberColumnList.vocabulary(mapping))) {
-                let piece: [UInt8]? = try contents.read()
-                guard piece != nil || contents.end == .complete else { throw UnpackingProblem.damagedArchive }
-                return piece
-            }
+            let rows = TableRows(TableReader(NumberColumnList.vocabulary(mapping)), source: contents.readIntact)
             reader = try ListReader(rows, limit: .numbersInRanges(Self.rangeLimit), mapping: mapping)
             list = reader.list
         } catch {
