@@ -21,7 +21,7 @@ extension Model<API.Import> {
                 return Model<API.ImportFailure>(unchecked: .object((failure.json.members ?? []) + problem.members))
             }
             guard job.importState?.isEnd == true, let outcome, let kind = job.importKind,
-                outcome.failure == nil || outcome.rows > 0
+                outcome.hasReport
             else { return }
             $0.report = Model<API.ImportReport>(outcome, kind, isDryRun: job.isDryRun)
         }
@@ -31,7 +31,7 @@ extension Model<API.Import> {
 extension Model<API.ImportReport> {
     init(_ outcome: ImportOutcome, _ kind: ImportKind, isDryRun: Bool) {
         let report: ImportReport = outcome.report
-        let sentences: [String?] = [outcome.portNote { String($0.description.prefix(10)) }, outcome.absent?.sentence()]
+        let sentences: [String?] = [outcome.portNote, outcome.absent?.sentence()]
         self.init {
             ($0.rows, $0.changed, $0.unchanged) = (outcome.rows, report.changed, report.unchanged)
             ($0.rejected, $0.noHolder) = (outcome.rejected, outcome.skipped)
@@ -57,7 +57,7 @@ extension Model<API.ImportReport> {
             $0.alreadyDisconnected = report.aged > 0 ? report.aged : nil
             $0.absent = outcome.absent?.numbers.count
             $0.routes = report.routes.map { .init($0) }
-            $0.warnings = (outcome.warnings + report.warnings + report.routeWarnings.map { $0.detail() }).nonEmpty
+            $0.warnings = outcome.allWarnings().nonEmpty
             $0.notes = (outcome.notes + sentences.compactMap(\.self)).nonEmpty
             $0.problems = report.problems.map(\.model)
             $0.reasons =

@@ -44,6 +44,14 @@ package struct ImportOutcome: Sendable {
     package var newCustomers: Int { added.count }
     package var changedCustomers: Int { changed.count }
 
+    /// A file that was refused as a whole has no report.
+    package var hasReport: Bool { failure == nil || rows > 0 }
+
+    /// The warnings about the file, its rows and their routes. `written` formats a number.
+    package func allWarnings(_ written: (TelephoneNumber) -> String = { "\($0)" }) -> [String] {
+        warnings + report.warnings + report.routeWarnings.map { $0.detail(written) }
+    }
+
     /// The most frequent come first.
     package var reasons: [Reason] {
         reasonsByKind.values.sorted {
@@ -107,9 +115,9 @@ package struct ImportOutcome: Sendable {
     }
 
     /// What to say about the rows that wait for a port.
-    package func portNote(writing day: (Timestamp) -> String) -> String? {
+    package var portNote: String? {
         guard ports.count > 0 else { return nil }
-        let (first, last) = (day(ports.first), day(ports.last))
+        let (first, last) = (ports.first.description.prefix(10), ports.last.description.prefix(10))
         return (ports.count == 1 ? "1 number ports" : "\(ProgressText.grouped(ports.count)) numbers port") + " in "
             + (first == last ? "on \(first)" : "from \(first) to \(last)")
             + ". Such rows are skipped, so import the file again after that."

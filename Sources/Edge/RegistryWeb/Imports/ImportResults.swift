@@ -35,7 +35,7 @@ struct ImportResults {
         let own: Model = [
             "path": ImportPages.path(summary.id), "heading": title, "file": summary.file ?? "", "state": state.words,
             "actor": HistoryModel.name(ofActor: summary.actor), "started": request.site.timeModel(summary.createdAt),
-            "isDryRun": summary.isDryRun, "isRunning": !state.isEnd, "isReading": isReading, "canChange": canChange,
+            "isDryRun": summary.isDryRun, "isRunning": !state.isEnd, "canChange": canChange,
             "canConfirm": canChange && state == .done, "total": "\(summary.total)", "position": "\(summary.position)",
             "progress": (isReading ? "" : ProgressText.grouped(summary.position) + " of ")
                 + ProgressText.grouped(summary.total) + " rows",
@@ -51,7 +51,7 @@ struct ImportResults {
         if let outcome, let sketch = outcome.sketch, let settings, canChange {
             model["mapping"] = MappingModel.make(sketch, targets: outcome.targets, settings.query)
         }
-        if let outcome, outcome.failure == nil || outcome.rows > 0 {
+        if let outcome, outcome.hasReport {
             model["results"] = results(outcome)
         } else if outcome == nil {
             model["record"] =
@@ -125,14 +125,11 @@ struct ImportResults {
             ]
         }
         let columns: [TableSketch.Column] = outcome.sketch?.columns ?? []
-        let notes: [String] =
-            outcome.notes + [outcome.portNote { String($0.description.prefix(10)) }].compactMap(\.self)
+        let notes: [String] = outcome.notes + [outcome.portNote].compactMap(\.self)
         let own: Model = [
             "headline": ImportFigure.sentence(changes, otherwise: "No changes"),
             "others": ImportFigure.sentence(others),
-            "warnings":
-                (outcome.warnings + report.warnings
-                + report.routeWarnings.map { $0.detail(site.configuration.national) }).map { ["text": $0] as Model },
+            "warnings": outcome.allWarnings(site.configuration.national).map { ["text": $0] as Model },
             "notes": notes.map { ["text": $0] as Model },
             "reasons": outcome.reasons.map { RejectionModel.make($0, site) }, "hasProblems": rejected > 0,
             "isCut": outcome.rejectedRows.isCut,
