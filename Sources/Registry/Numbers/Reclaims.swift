@@ -30,23 +30,36 @@ struct Reclaims {
 
     /// - Throws: An error if this node can't tell yet what to restore.
     func commands(for list: [TelephoneNumber]) async throws -> [Command<NumberRecord>] {
+        let versions: [Version?] = try await records.outcomes(ofReading: list.map { RegisterKeys.key($0) }).map {
+            try $0.agreedVersion()
+        }
+        let stored: [NumberRecord?] = versions.map { $0.flatMap { NumberRecord(content: $0.content) } }
+        // Only the order knows whether its port is still pending. A plan that is refused must move no customer.
+        let orders: [Identifier: PortRecord] = try await orders(stored.compactMap { $0?.boundOrder })
         var plans: [Plan] = []
-        for (number, outcome) in zip(list, await records.outcomes(ofReading: list.map { RegisterKeys.key($0) })) {
-            plans.append(try await plan(number, outcome.agreedVersion()))
+        for index in list.indices {
+            var record: NumberRecord? = stored[index]
+            if let order = record?.boundOrder.flatMap({ orders[$0] }) {
+                record = record?.settled(at: context.now, under: order)
+            }
+            plans.append(try await plan(list[index], versions[index], record))
         }
         try await findFormers(&plans)
         do { try await followMergers(&plans) } catch { throw RequestFailure.unavailable(.noQuorum) }
         return plans.map(command)
     }
 
-    private func plan(_ number: TelephoneNumber, _ current: Version?) async throws -> Plan {
-        var record = current.flatMap { NumberRecord(content: $0.content) }
+    private func orders(_ all: [Identifier]) async throws -> [Identifier: PortRecord] {
+        let ids: [Identifier] = Array(all.uniqued())
+        let found = try await records.read(ids.map { RegisterKeys.key(portOrder: $0) }, as: PortRecord.self)
+        return Dictionary(uniqueKeysWithValues: zip(ids, found)).compactMapValues(\.self)
+    }
+
+    private func plan(_ number: TelephoneNumber, _ current: Version?, _ record: NumberRecord?) async throws -> Plan {
         if let current, record?.isJustFreed == true { return try await self.plan(freed: number, current) }
         var plan = Plan(
             reclaim: ReclaimNumber(context: context, claim: numbers.claim(of: ocn ?? record?.ocn, to: number))
         )
-        // Only the order knows whether its port is still pending.
-        if record?.boundOrder != nil { record?.port = nil }
         guard let current, case .write = plan.reclaim.decide(current: record, version: current.number) else {
             return plan
         }
@@ -102,9 +115,7 @@ struct Reclaims {
 
     /// A number's version from before its release can depend on the port order that it was in.
     private func findFormers(_ plans: inout [Plan]) async throws {
-        let ids = plans.compactMap { $0.release?.former?.record.boundOrder }.uniqued(on: \.self)
-        let found = try await records.read(ids.map { RegisterKeys.key(portOrder: $0) }, as: PortRecord.self)
-        let orders = Dictionary(uniqueKeysWithValues: zip(ids, found)).compactMapValues(\.self)
+        let orders = try await orders(plans.compactMap { $0.release?.former?.record.boundOrder })
         for index in plans.indices {
             guard let release = plans[index].release else { continue }
             let order = release.former?.record.boundOrder.flatMap { orders[$0] }

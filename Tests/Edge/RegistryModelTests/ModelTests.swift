@@ -18,7 +18,7 @@ struct ModelTests {
     @Test("The worlds that once failed pass, and every route is exercised", .deep)
     func pastFailures() async throws {
         // Seed 23 reaches a route that the others rarely do.
-        let coverage = try await runWorlds([7, 9, 21, 1014, 2020, 2040], spares: [23] + Array(0..<32))
+        let coverage = try await runWorlds([7, 9, 21, 30, 1014, 2020, 2040], spares: [23] + Array(0..<32))
         for gap in coverage.gaps { Issue.record("\(gap)") }
     }
 
