@@ -13,9 +13,13 @@ extension Oracle {
         if !reply.isSuccess, !isGuess {
             // A node may lease some of a carrier's quota and keep it for later.
             let isLease = request.uri.hasSuffix("/allocate") || request.uri.hasSuffix("/reserve")
+            // An import's job records that it failed.
+            let isImport = World.importKinds[request.route] != nil
             // A claim on routes is written before the change is judged, and removed afterward.
             for key in effects.keys
-            where !(isLease && key.hasPrefix("o")) && !key.hasPrefix(RegisterKeys.routeClaimPrefix) {
+            where !(isLease && key.hasPrefix("o")) && !(isImport && key.hasPrefix("j"))
+                && !key.hasPrefix(RegisterKeys.routeClaimPrefix)
+            {
                 report(.leftBehind("a write by \(request.route)"), key, about: exchange.subject)
             }
         }

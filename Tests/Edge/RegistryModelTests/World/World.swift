@@ -139,12 +139,17 @@ final class World {
     }
 
     private func exchange(_ request: Request, _ client: Client) async throws -> Exchange {
-        let reply = try await node.server.respond(to: request, token: client.token)
+        // Every other file goes as a job. That uses no chance, so a seed's world is the same either way.
+        let isJob = trace.count.isMultiple(of: 2) && Self.importKinds[request.route] != nil && !request.isPreview
+        let reply =
+            isJob
+            ? try await importAsJob(request, client, hasPreview: !request.isDryRun && trace.count.isMultiple(of: 4))
+            : try await node.server.respond(to: request, token: client.token)
         let effects = try await node.settle(since: node.now)
         let key = request.idempotencyKey.map { " [key \($0)]" } ?? ""
         let answer = reply.isSuccess ? "" : " " + (reply.json?["code"]?.string ?? "")
         record(
-            "\(client.name): \(request.method) \(request.uri)\(key) \(request.payload ?? "") -> \(reply.status)\(answer)",
+            "\(client.name): \(request.method) \(request.uri)\(isJob ? " as a job" : "")\(key) \(request.payload ?? "") -> \(reply.status)\(answer)",
             effects
         )
         coverage.note(request, reply)
