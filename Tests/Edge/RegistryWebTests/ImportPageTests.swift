@@ -24,6 +24,20 @@ struct ImportPageTests {
         #expect(try await web.ask(.get, "/numbers/\(home)2122200909", as: .carrier).text.contains("NEW NAME"))
     }
 
+    @Test("A form that names an unknown carrier comes back as it was filled in")
+    func unknownCarrier() async throws {
+        let web = try await WebFixture()
+        let fields = [
+            "csv": "number\n2122200905", "kind": "migration", "ocn": "Nobody", "name": "Old CRM", "ported": "1",
+        ]
+        let page = try await web.post("/import", as: .systemAdministrator, fields)
+        #expect(page.status == 422)
+        for kept in [#"value="Nobody""#, #"value="Old CRM""#, #""migration" selected"#, #""ported" value="1" checked"#]
+        {
+            #expect(page.text.contains(kept))
+        }
+    }
+
     @Test("An import's overwritten values are ranges that link to their numbers")
     func ranges() async throws {
         let web = try await WebFixture()

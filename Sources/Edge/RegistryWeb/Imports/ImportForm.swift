@@ -50,19 +50,39 @@ enum ImportForm {
         return settings
     }
 
-    static func model(_ settings: ImportSettings?, isNew: Bool = false, _ request: PageRequest) -> Model {
+    /// The options as they were entered, even if one is invalid.
+    static func model(_ form: FormValues, _ request: PageRequest) -> Model {
+        var model: Model = kinds(choosing: form["kind"].flatMap { ImportKind(rawValue: $0) }, request)
+        for name in ["ocn", "rename", "freeOmitted"] { model[name] = form[name] ?? "" }
+        model["source"] = form["name"] ?? ""
+        for name in [
+            "ported", "replace", "addCustomers", "keepBlank", "keepReachability", "correctCustomer", "addCarriers",
+            "moveInService",
+        ] { model[name] = form.flag(name) }
+        return model
+    }
+
+    static func model(_ settings: ImportSettings?, _ request: PageRequest) -> Model {
         let query: RegistryContract.Model<API.ImportQuery> = settings?.query ?? .init { $0.kind = .numbers }
+        let options: Model = [
+            "ocn": query.ocn?.description ?? "", "ported": query.ported == true, "replace": query.replace == true,
+            "addCustomers": query.addCustomers == true, "keepBlank": query.blankCells == .keep,
+            "keepReachability": query.keepReachability == true, "correctCustomer": query.correctCustomer == true,
+            "addCarriers": query.unknownOCNs == .add, "moveInService": query.moveInService == true,
+            "source": query.name ?? "", "rename": query.rename ?? "", "freeOmitted": query.freeOmitted ?? "",
+        ]
+        return options.merging(kinds(choosing: query.kind, request)) { $1 }
+    }
+
+    private static func kinds(choosing chosen: ImportKind?, _ request: PageRequest) -> Model {
         let kinds: [ImportKind] = ImportKind.allCases.filter {
             PageRoute.admits(request.caller, .operation($0.operation))
         }
         return [
             "hasKinds": kinds.count > 1,
-            "kinds": kinds.map { ["value": $0.rawValue, "text": title($0), "isChosen": $0 == query.kind] as Model },
-            "ocn": query.ocn?.description ?? "", "ported": query.ported == true, "replace": query.replace == true,
-            "addCustomers": isNew || query.addCustomers == true, "keepBlank": query.blankCells == .keep,
-            "keepReachability": query.keepReachability == true, "correctCustomer": query.correctCustomer == true,
-            "addCarriers": query.unknownOCNs == .add, "moveInService": query.moveInService == true,
-            "source": query.name ?? "", "rename": query.rename ?? "", "freeOmitted": query.freeOmitted ?? "",
+            "kinds": kinds.map {
+                ["value": $0.rawValue, "text": title($0), "isChosen": $0 == chosen ?? .numbers] as Model
+            },
         ]
     }
 }

@@ -74,11 +74,10 @@ struct ImportPages: Sendable {
 
     private func start(_ request: PageRequest, csv: String, problem: Explanation?) -> Response {
         let isNew: Bool = request.http.method == .get
-        var model: Model = ImportForm.model(
-            try? ImportForm.settings(isNew ? request.query : request.form, request),
-            isNew: isNew,
-            request
-        )
+        let values: FormValues = isNew ? request.query : request.form
+        _ = try? request.chooseCountry(values)
+        var model: Model = ImportForm.model(values, request)
+        if isNew { model["addCustomers"] = true }
         (model["csv"], model["isSample"]) = (csv, isNew && !csv.isEmpty)
         model["fileLimit"] = "\(request.site.configuration.api.imports.limits.fileSize)"
         return request.page("import", title: "Import", model, problem: problem)
@@ -125,6 +124,7 @@ struct ImportPages: Sendable {
         let (summary, job) = try await imports(request).find(id(request), caller: request.person())
         let page = ImportResults(summary, job, request)
         var model: Model = page.model
+        if request.http.uri.path.hasSuffix("/preview") { model.merge(ImportForm.model(request.form, request)) { $1 } }
         model["problem"] = (problem ?? page.failure).map { AlertModel.make($0) }
         return request.page("import-results", title: page.title, model, status: problem?.status ?? .ok)
     }
