@@ -25,6 +25,8 @@ struct BulkQueue {
     private static let longestWait: UInt64 = 15_000_000
     /// A backlog of this size never causes a refusal, because a hiccup can shrink the window for a moment.
     private static let shortBacklog = 20_000
+    /// How many requests that end at once may run in a row, while single requests wait.
+    private static let longestRun = 1_024
 
     private(set) var window = Window(size: 256, bounds: 64...32_768, target: 150_000)
     /// How many requests have not started.
@@ -35,6 +37,8 @@ struct BulkQueue {
     private var isOldestNext = false
     /// When a slice last left a part of its batch behind.
     private var splitAt: Moment?
+    /// How many requests started at `movedAt`.
+    private var startedLast = 0
     private var shrunkAt = Moment(microseconds: 0)
     /// When requests last started.
     private(set) var movedAt = Moment(microseconds: 0)
@@ -44,7 +48,10 @@ struct BulkQueue {
     private var sliceWeight: Int { min(window.size / 4, 2_048) }
 
     /// Slices that start together share a frame and are acknowledged together, which leaves the link idle for a round trip.
-    func hasRoom(at now: Moment) -> Bool { count > 0 && flight + sliceWeight <= window.size && splitAt != now }
+    /// A lone voter's reads end as they start, and no acknowledgment would start the next ones (I27).
+    func hasRoom(at now: Moment) -> Bool {
+        count > 0 && flight + sliceWeight <= window.size && (splitAt != now || !isBusy && startedLast < Self.longestRun)
+    }
 
     func admits(_ batch: Batch, base: UInt64) -> Bool {
         let cost: Cost = slices.last?.cost ?? (1, 1)
@@ -61,7 +68,6 @@ struct BulkQueue {
     /// Takes the requests to start. The oldest and the shortest batch take turns, so neither kind can starve the other.
     mutating func takeSlice(at now: Moment) -> (batch: Batch, items: Range<Int>, since: Moment, weight: Int) {
         isOldestNext.toggle()
-        movedAt = now
         let index = isOldestNext ? 0 : waiting.indices.min { waiting[$0].rest.count < waiting[$1].rest.count } ?? 0
         let next = waiting[index]
         let items = next.rest.prefix(sliceWeight / next.weight)
@@ -70,6 +76,7 @@ struct BulkQueue {
         let first = next.batch.first + UInt64(items.lowerBound)
         slices.append(Slice(requests: first..<first + UInt64(items.count), began: now, open: items.count, cost: (0, 1)))
         count -= items.count
+        (startedLast, movedAt) = ((movedAt == now ? startedLast : 0) + items.count, now)
         return (next.batch, items, next.since, next.weight)
     }
 

@@ -47,6 +47,17 @@ final class AdmissionTests {
         #expect(prepared.count == 65)
     }
 
+    @Test("A lone voter's reads don't wait for acknowledgments that never come, and leave room for single requests")
+    func loneReads() {
+        node = TestReplica(voters: 1)
+        node.wait(milliseconds: 1)
+        let items = (0..<3_000).map { (key: RegisterKey("f\($0)"), change: Change.identity) }
+        node.step(.batch(Batch(first: 1, items, isRead: true, timeout: 30_000_000)))
+        #expect(node.endings.count < 1_100)
+        node.wait(milliseconds: 3)
+        #expect(node.endings.count == 3_000 && node.endings.allSatisfy { $0.outcome == .unchanged(nil) })
+    }
+
     @Test("Behind a long backlog, a large batch is refused whole before anything is proposed")
     func refusal() {
         submit(21_000, first: 100_000)
