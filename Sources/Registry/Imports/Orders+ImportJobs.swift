@@ -52,12 +52,23 @@ extension Orders {
     }
 
     /// Calls `handler` when this node learns that personal data was erased, with its carrier if only one is concerned.
-    package func observeErasures(_ handler: @escaping @Sendable (OCN?) -> Void) {
+    ///
+    /// A node that catches up can skip the erasure's own version. Every later one therefore calls it too, with a time
+    /// that is no earlier than the erasure.
+    package func observeErasures(_ handler: @escaping @Sendable (OCN?, _ time: Timestamp) -> Void) {
         records.stored.observe(kinds: [RegisterKind.number.letter, RegisterKind.customer.letter]) { key, accepted in
-            let version: Version = accepted.version
-            guard version.number > 1 else { return }
-            for rule in ErasureCodec.rules(in: version.content) where rule.orderedIn == version.number {
-                handler(RegisterKeys.kind(of: key) == .customer ? OCN(key.text.dropFirst().prefix(4)) : rule.carrier)
+            let (version, isCustomer): (Version, Bool) = (accepted.version, RegisterKeys.kind(of: key) == .customer)
+            guard version.number > 1, case let rules = ErasureCodec.rules(in: version.content), !rules.isEmpty
+            else { return }
+            let record: (any RegistryRecord)? =
+                isCustomer ? CustomerRecord(content: version.content) : NumberRecord(content: version.content)
+            for rule in rules {
+                let time: Timestamp? =
+                    record?.requests.entries.first { $0.version >= rule.orderedIn }?.time ?? record?.updatedAt
+                handler(
+                    isCustomer ? OCN(key.text.dropFirst().prefix(4)) : rule.carrier,
+                    rule.orderedIn == version.number ? .latest : time ?? .latest
+                )
             }
         }
     }

@@ -171,6 +171,24 @@ struct ImportJobTests {
         #expect(jobs.fileCount == 0)
     }
 
+    @Test("A node that skips an erasure's version deletes the lists from before it, and no later ones")
+    func skippedErasure() async throws {
+        let (number, csv) = ("/v1/numbers/+12122200900", "number,cnam\n2122200900,JANE DOE\nnonsense,JANE DOE\n")
+        let earlier = try await run(csv)
+        try await api.must(.post, number + "/release", as: core.verizonToken)
+        let other = APIFixture(core, registry: await core.peer(NodeID(2)).registry, streams: StreamSettings())
+        core.clock.advance(seconds: 1)
+        core.registers.fallBehind()
+        try await other.must(.post, number + "/erase", as: core.administratorToken)
+        try await other.must(.post, number + "/quarantine", as: core.administratorToken)
+        core.registers.catchUp()
+        #expect(try await api.ask(.get, path(earlier) + "/rejected", as: core.verizonToken).status == 404)
+        core.clock.advance(seconds: 1)
+        let later = try await run(csv)
+        try await api.must(.post, number + "/release", as: core.administratorToken)
+        #expect(try await api.ask(.get, path(later) + "/rejected", as: core.verizonToken).status == 200)
+    }
+
     @Test("A mapping is kept for the carrier's files with the same headings, until it is changed or forgotten")
     func keptMapping() async throws {
         let header = "Line,Usage,Remark\n"

@@ -51,7 +51,7 @@ package final class ImportJobs: Sendable {
     /// Adds a job in place of any that has ended. Returns the job that has the ID from now on.
     func add(_ job: ImportJob, _ orders: Orders) -> ImportJob {
         if !observesErasures.exchange(true, ordering: .relaxed) {
-            orders.observeErasures { [weak self] carrier in self?.forget(of: carrier) }
+            orders.observeErasures { [weak self] carrier, time in self?.forget(of: carrier, before: time) }
         }
         return jobs.withLock { jobs in
             let key = Key(owner: job.request.caller.principal, id: job.request.id)
@@ -67,8 +67,8 @@ package final class ImportJobs: Sendable {
     }
 
     /// Nothing tells which rows are about the person, so all that the carrier or an administrator has sent is deleted.
-    private func forget(of carrier: OCN?) {
-        for job in all where job.settings.kind.isPrivate {
+    private func forget(of carrier: OCN?, before time: Timestamp) {
+        for job in all where job.settings.kind.isPrivate && job.summary.createdAt < time {
             let own: OCN? = job.request.caller.carrier
             if own == nil || carrier == nil || own == carrier { job.forget() }
         }
