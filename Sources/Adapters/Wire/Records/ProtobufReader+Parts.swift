@@ -164,9 +164,7 @@ extension ProtobufReader {
     }
 
     private mutating func requestUUID(_ name: String) throws(WireError) -> RequestID {
-        let id = try identifier(name)
-        guard let request = RequestID(id.uuid) else { throw .invalid(name) }
-        return request
+        RequestID(uuid: try identifier(name))
     }
 
     private mutating func requestID(_ name: String) throws(WireError) -> RequestID {

@@ -13,26 +13,35 @@ public struct CustomerID: Hashable, Sendable {
 
     /// Parses an ID, ignoring case. Returns `nil` if the text is not a customer ID.
     public init?(_ text: some StringProtocol) {
-        // Every record that has a customer is read through here, and splitting by characters is slow.
+        // Every record that has a customer is read through here, so this allocates nothing.
         guard case let text = String(text), text.utf8.count == 5 + Self.codeLength else { return nil }
-        let bytes = text.utf8.map { FieldText.isSmall($0) ? $0 - 0x20 : $0 }
-        guard bytes[4] == UInt8(ascii: "-"), let ocn = OCN(String(decoding: bytes[..<4], as: UTF8.self)),
-            bytes[5...].allSatisfy({ CrockfordBase32.value(of: $0) != nil })
-        else { return nil }
-        self.ocn = ocn
-        code = String(decoding: bytes[5...], as: UTF8.self)
+        var (packed, bits, place): (UInt32, UInt64, Int) = (0, 0, 0)
+        for byte in text.utf8 {
+            if place < 4 {
+                packed = packed << 8 | UInt32(FieldText.isSmall(byte) ? byte - 0x20 : byte)
+            } else if place > 4, let digit = CrockfordBase32.value(of: byte) {
+                bits |= UInt64(digit) << (5 * (place - 5))
+            } else if place > 4 || byte != UInt8(ascii: "-") {
+                return nil
+            }
+            place += 1
+        }
+        guard let ocn = OCN(packed: packed) else { return nil }
+        self.init(ocn: ocn, bits: bits)
     }
 
     /// Creates an ID from the low 40 bits of `bits`, which must be unpredictable.
     public init(ocn: OCN, bits: UInt64) {
         self.ocn = ocn
-        let digits = (0..<UInt64(Self.codeLength)).map { CrockfordBase32.alphabet[Int(bits >> (5 * $0) & 31)] }
-        code = String(decoding: digits, as: UTF8.self)
+        code = String(unsafeUninitializedCapacity: Self.codeLength) { [alphabet = CrockfordBase32.alphabet] text in
+            for place in 0..<Self.codeLength { text[place] = alphabet[Int(bits >> (5 * place) & 31)] }
+            return Self.codeLength
+        }
     }
 }
 
 extension CustomerID: CustomStringConvertible {
     public var description: String {
-        "\(ocn)-\(code)"
+        ocn.description + "-" + code
     }
 }

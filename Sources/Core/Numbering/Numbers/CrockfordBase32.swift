@@ -4,11 +4,11 @@
 package enum CrockfordBase32 {
     /// The 32 digits in ASCII, indexed by value.
     package static let alphabet = Array("0123456789ABCDEFGHJKMNPQRSTVWXYZ".utf8)
+    private static let values: [UInt8?] = (0...255).map { alphabet.firstIndex(of: $0).map(UInt8.init) }
 
     /// Returns a digit's value, 0 to 31, ignoring case. Returns `nil` for any other byte.
     package static func value(of byte: UInt8) -> UInt8? {
-        let capital = FieldText.isSmall(byte) ? byte - 0x20 : byte
-        return alphabet.firstIndex(of: capital).map(UInt8.init)
+        values[Int(FieldText.isSmall(byte) ? byte - 0x20 : byte)]
     }
 
     /// Normalizes typed or pasted digits: converts to uppercase, reads O as 0 and I and L as 1, and removes spaces,

@@ -22,6 +22,8 @@ public struct RequestID: Hashable, Sendable, CustomStringConvertible {
         self.text = String(text)
     }
 
+    package init(uuid: Identifier) { text = uuid.uuid }
+
     /// The ID for one of the orders that a long list is split into. The first has the list's own.
     package func part(_ index: Int) -> RequestID {
         guard index != 0 else { return self }

@@ -92,10 +92,6 @@ extension RequestID {
     /// Generates a request ID from 128 random bits.
     public static func random() -> RequestID {
         var generator = SystemRandomNumberGenerator()
-        let id = Identifier(high: generator.next(), low: generator.next())
-        guard let requestID = RequestID(id.uuid) else {
-            preconditionFailure("a UUID has 36 printable characters")
-        }
-        return requestID
+        return RequestID(uuid: Identifier(high: generator.next(), low: generator.next()))
     }
 }
