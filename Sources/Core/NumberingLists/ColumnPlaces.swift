@@ -147,6 +147,7 @@ public struct ColumnPlaces: Hashable, Sendable {
     /// Returns a cell that holds a code or keyword, normalized by `WrittenCode`. The result is empty if the column is
     /// missing.
     func word(_ place: Int?, _ record: CSVRecord) -> String {
+        guard let place else { return "" }
         let text: String = text(place, record)
         // Most periods are in amounts and addresses, which are slow to tell from a spreadsheet's 9104.0 or 9.104E+03.
         let mayBeFigure: Bool =

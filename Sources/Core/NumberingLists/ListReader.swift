@@ -40,6 +40,9 @@ package struct ListReader<List: NumberingList> {
         examples = ReadingExamples(columns: list.subjectColumns)
     }
 
+    /// Saves the work for examples, which another pass has collected.
+    package mutating func dropExamples() { examples = ReadingExamples(columns: []) }
+
     /// Returns the next row, or `nil` at the end. A range has one row for each of its numbers.
     package mutating func next() throws -> CSVRecord? {
         if let record = range?.next() { return record }

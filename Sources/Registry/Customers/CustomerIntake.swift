@@ -182,11 +182,11 @@ struct CustomerIntake {
     }
 
     /// Gives stored customers the names and contacts of their rows. It is safe to try the `failed` ones again.
-    func update(_ rows: [(id: CustomerID, customer: ListedCustomer)]) async -> (
-        changes: [CustomerChange], failed: Set<CustomerID>
-    ) {
+    func update(_ rows: [(id: CustomerID, customer: ListedCustomer)], knowing known: [CustomerID: CustomerRecord]) async
+        -> (changes: [CustomerChange], failed: Set<CustomerID>)
+    {
         let wanted = rows.compactMap { id, customer in
-            customers.local(id).flatMap { CustomerChange($0.record, toMatch: customer) }.map {
+            (known[id] ?? customers.local(id)?.record).flatMap { CustomerChange($0, toMatch: customer) }.map {
                 (id: id, customer: customer, change: $0)
             }
         }

@@ -15,6 +15,8 @@ struct ImportedCustomers {
     /// By line.
     private var described: [Int: Result<CustomerID, FieldError>] = [:]
 
+    /// The present customers of the numbers whose rows describe one.
+    private var owners: [CustomerID: CustomerRecord] = [:]
     /// What the rows that may change a stored customer say about it, by line.
     private var updates: [Int: ListedCustomer] = [:]
     /// The rows that describe a customer which this node can't read yet, by line.
@@ -44,7 +46,7 @@ struct ImportedCustomers {
         await intake.confirm(listed.compactMap { rows[$0].customer })
         var strangers: [Int: CustomerRecord] = [:]
         var lost: [CustomerID: [ListedCustomer]] = [:]
-        var owners: [CustomerID: CustomerRecord] = [:]
+        owners = await presentCustomers(listed.compactMap { present[$0] })
         var recognized: (row: Int, id: CustomerID)?
         for place in listed {
             let row: NumberImportRow = rows[place]
@@ -55,7 +57,7 @@ struct ImportedCustomers {
                 described[row.line] = .success(id)
                 continue
             }
-            guard let customer = row.customer, let owner = owner(present[place], known: &owners) else { continue }
+            guard let customer = row.customer, let owner = present[place].flatMap({ owners[$0] }) else { continue }
             if owner.name.isSealed {
                 refused[row.line] = records.refusal(ofReading: owner.name)
                 if refused[row.line] == nil, row.state != .aging { lost[owner.id, default: []].append(customer) }
@@ -87,12 +89,10 @@ struct ImportedCustomers {
 
     private var records: Records { customers.records }
 
-    private func owner(_ id: CustomerID?, known: inout [CustomerID: CustomerRecord]) -> CustomerRecord? {
-        guard let id else { return nil }
-        if known[id] == nil, customers.denial(of: request.caller, id) == nil {
-            known[id] = customers.local(id).flatMap { $0.record.isRemoved ? nil : $0.record }
-        }
-        return known[id]
+    private func presentCustomers(_ all: [CustomerID]) async -> [CustomerID: CustomerRecord] {
+        let ids: [CustomerID] = all.uniqued().filter { customers.denial(of: request.caller, $0) == nil }
+        let found: [Versioned<CustomerRecord>?] = await records.local(ids.map { RegisterKeys.key($0) })
+        return found.lazy.compactMap(\.?.record).filter { !$0.isRemoved }.keyed(by: \.id)
     }
 
     /// Returns a row's changes with its customer resolved.
@@ -185,9 +185,11 @@ struct ImportedCustomers {
             return (line, id, customer)
         }
         // A file can have a customer's email address in only one of its rows.
-        let merged = Dictionary(rows.map { ($0.id, $0.customer) }) { $0.completed(by: $1) }
+        let distinct = rows.chunked { $0.id == $1.id && $0.customer == $1.customer }.compactMap(\.first)
+        let merged = Dictionary(distinct.map { ($0.id, $0.customer) }) { $0.completed(by: $1) }
         let (changes, failed) = await intake.update(
-            rows.uniqued(on: \.id).map { ($0.id, merged[$0.id] ?? $0.customer) }
+            distinct.uniqued(on: \.id).map { ($0.id, merged[$0.id] ?? $0.customer) },
+            knowing: owners
         )
         report.changedCustomers = changes
         return Set(rows.filter { failed.contains($0.id) }.map(\.line))

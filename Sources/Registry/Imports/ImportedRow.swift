@@ -148,9 +148,8 @@ final class ImportedRow: Sendable {
                 report.note(failure: failure, line: line)
             }
         }
-        // Only the number's carrier may know about its customers.
-        if answer.failure == nil, progress.lacksCustomer, row.hasCustomerColumn,
-            sync.allocate.context.caller.isCarrier(sync.allocate.ocn)
+        if answer.failure == nil, progress.lacksCustomer,
+            row.showsCustomers(of: sync.allocate.ocn, to: sync.allocate.context.caller)
         {
             report.withoutCustomer += 1
         }

@@ -30,6 +30,9 @@ public struct NumberImportRow: Sendable {
         changes.needsCompanyKey || customer.map { CustomerID($0.name) == nil || $0.mail != nil } ?? false
     }
 
+    /// Whether the report says if the number has a customer. Only its carrier may know that.
+    func showsCustomers(of ocn: OCN, to caller: Caller) -> Bool { hasCustomerColumn && caller.isCarrier(ocn) }
+
     package init(line: Int, number: TelephoneNumber, ocn: OCN?, changes: NumberChanges) {
         self.line = line
         self.number = number

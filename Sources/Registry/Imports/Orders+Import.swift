@@ -30,9 +30,7 @@ extension Orders {
     private func write(_ rows: [NumberImportRow], isCaughtUp: Bool, _ request: RegistryRequest)
         async throws(RequestFailure) -> ImportReport
     {
-        let keys: [RegisterKey] = rows.map { RegisterKeys.key($0.number) }
-        let stored: [Accepted?] = await records.registers.reading { $0.registers(keys) }
-        let known: [Versioned<NumberRecord>?] = stored.map { $0.flatMap { try? Versioned($0.version) } }
+        let known: [Versioned<NumberRecord>?] = await records.local(rows.map { RegisterKeys.key($0.number) })
         let owners: [CustomerID?] = known.map { $0?.record.customer }
         let customers = try await ImportedCustomers(
             rows,
@@ -47,7 +45,7 @@ extension Orders {
                 aboutPrivateDataOf: rows.filter(\.needsCompanyKey).compactMap { $0.ocn ?? request.caller.ocn }
             )
         }
-        var (open, answered) = await prepare(rows, known, isExact: isCaughtUp, customers, request, &report)
+        var (open, answered, accepted) = await prepare(rows, known, isExact: isCaughtUp, customers, request, &report)
         for (index, item) in await counted(open.map(\.item)).enumerated() { open[index].item = item }
         let ready = open.filter { $0.item.earlyOutcome == nil }
         var stopped = await customers.add(for: ready.map { ($0.row.line, $0.item.command) }, noting: &report)
@@ -63,8 +61,16 @@ extension Orders {
             answered.append((row, answer))
             if !answer.mayBeWritten, let ocn = item.countedFor { await numbers.refund(1, to: ocn) }
         }
-        let accepted = answered.filter { $0.answer.failure == nil }.map(\.row.line).sorted()
-        let unfinished = await customers.update(for: accepted, noting: &report)
+        let restated: [Int] = accepted
+        accepted += answered.filter { $0.answer.failure == nil }.map(\.row.line)
+        let unfinished = await customers.update(for: accepted.sorted(), noting: &report)
+        for line in restated {
+            if unfinished.contains(line) {
+                report.problems.append(.init(line: line, reason: .unknown))
+            } else {
+                report.unchanged += 1
+            }
+        }
         for (row, answer) in answered {
             if unfinished.contains(row.line) {
                 report.problems.append(.init(line: row.line, reason: .unknown))
@@ -92,8 +98,8 @@ extension Orders {
         }
     }
 
-    /// Returns the rows that need a consensus round, and those that an exact local copy already matches. It reports the
-    /// rows that are refused.
+    /// Returns the rows that need a consensus round, those that an exact local copy answers, and the lines that only
+    /// repeat that copy. It reports the rows that are refused.
     private func prepare(
         _ rows: [NumberImportRow],
         _ known: [Versioned<NumberRecord>?],
@@ -101,12 +107,12 @@ extension Orders {
         _ customers: ImportedCustomers,
         _ request: RegistryRequest,
         _ report: inout ImportReport
-    ) async -> ([OpenRow], [AnsweredRow]) {
+    ) async -> ([OpenRow], [AnsweredRow], [Int]) {
         let context = records.context(request)
         var facts: [BlockPrefix: CodeFacts] = [:]
         var rules: [TelephoneNumber?: LRNRule] = [:]
         var pool = OpenPoolGuard(records)
-        var (open, matching): ([OpenRow], [AnsweredRow]) = ([], [])
+        var (open, matching, restated): ([OpenRow], [AnsweredRow], [Int]) = ([], [], [])
         for (row, entry) in zip(rows, known) {
             do throws(Refusal) {
                 guard let ocn = row.ocn ?? request.caller.ocn else {
@@ -119,6 +125,15 @@ extension Orders {
                 }
                 let changes = try customers.changes(in: row, at: ocn)
                 if let refusal = numbers.refusal(of: changes) { throw refusal }
+                if isExact, row.unsettable.isEmpty, let record = entry?.record,
+                    changes.restate(record, as: row.state, of: ocn, context)
+                {
+                    restated.append(row.line)
+                    if record.customer == nil, row.showsCustomers(of: ocn, to: request.caller) {
+                        report.withoutCustomer += 1
+                    }
+                    continue
+                }
                 let allocate = numbers.allocation(
                     of: row.number,
                     to: ocn,
@@ -163,7 +178,7 @@ extension Orders {
                 report.problems.append(.init(line: row.line, reason: .rejected(error)))
             }
         }
-        return (open, matching)
+        return (open, matching, restated)
     }
 
     /// Runs the rows' first steps together, then their second steps, and so on.

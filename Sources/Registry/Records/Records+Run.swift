@@ -165,6 +165,11 @@ extension Records {
         registers.local(key).flatMap { try? Versioned($0.version) }
     }
 
+    /// Like `local`, for many records, which are quicker to read together.
+    func local<Record: StoredRecord>(_ keys: [RegisterKey]) async -> [Versioned<Record>?] {
+        await registers.reading { $0.registers(keys) }.map { $0.flatMap { try? Versioned($0.version) } }
+    }
+
     /// Whether the local replica shows that a request has already changed a number.
     func isRetry(_ request: RegistryRequest, on number: TelephoneNumber) -> Bool {
         let known = local(RegisterKeys.key(number), as: NumberRecord.self)?.record

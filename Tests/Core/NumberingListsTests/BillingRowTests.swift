@@ -66,14 +66,16 @@ struct BillingRowTests {
         let cells = ["A;Front Desk <desk@garage.example>", "B;no email", "C;n/a"]
         let heading = "Account Name;Billing Email"
         #expect(
-            try Self.read(heading, cells) { $0.describedCustomer?.customer?.mail } == ["desk@garage.example", nil, nil]
+            try Self.read(heading, cells) { $0.customer.described?.customer?.mail } == [
+                "desk@garage.example", nil, nil,
+            ]
         )
-        #expect(try Self.read(heading, cells, show: \.unreadMail) == [nil, "no email", nil])
+        #expect(try Self.read(heading, cells, show: \.customer.unreadMail) == [nil, "no email", nil])
     }
 
     @Test func dittoMarks() throws {
         #expect(
-            try Self.read("Account Name", ["Clinic", "\"\"\"\"", "Ditto"]) { $0.customer[.name] } == [
+            try Self.read("Account Name", ["Clinic", "\"\"\"\"", "Ditto"]) { $0.customer.name } == [
                 "Clinic", "!", "!",
             ]
         )

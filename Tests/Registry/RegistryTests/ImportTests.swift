@@ -1,8 +1,10 @@
 import Numbering
+import Paxos
 import Registry
 import RegistryTestSupport
 import Replication
 import Testing
+import Wire
 
 @Suite("Imports")
 struct ImportTests {
@@ -117,6 +119,47 @@ struct ImportTests {
         let request = RegistryFixture.request("d", fixture.telnyxCaller)
         let report = try await fixture.registry.orders.importNumbers(try rows("X"), request)
         #expect(report.problems.count == 2)
+    }
+
+    @Test("A node that has caught up reports from its own copy what a quorum would, and stores the same")
+    func caughtUp() async throws {
+        var results: [[String]] = []
+        for isCaughtUp in [false, true] {
+            let fixture = try await RegistryFixture()
+            let states: [NumberState?] = [nil, .assigned, .suspended, .intermediate, .aging, .reserved]
+            let cases = states.flatMap { old in states.flatMap { new in ["ONE", "TWO"].map { (old, new, $0) } } }
+            func rows(_ wanted: [(NumberState?, String)]) throws -> [NumberImportRow] {
+                try wanted.enumerated().map { line, cells in
+                    let number = RegistryFixture.number("+\(12_122_200_100 + line)")
+                    let changes = [.aging, .reserved].contains(cells.0) ? .none : try NumberChanges(["cnam": cells.1])
+                    var row = NumberImportRow(
+                        line: line,
+                        number: number,
+                        ocn: RegistryFixture.verizon,
+                        changes: changes
+                    )
+                    (row.state, row.hasCustomerColumn) = (cells.0, true)
+                    return row
+                }
+            }
+            let (first, second) = (try rows(cases.map { ($0.0, "ONE") }), try rows(cases.map { ($0.1, $0.2) }))
+            let (own, rival) = (fixture.verizonCaller, fixture.telnyxCaller)
+            var result: [String] = []
+            // The second file is retried, sent anew, and sent by a rival who must not learn that it matches.
+            for (id, caller) in [("a", own), ("b", own), ("b", own), ("c", own), ("d", rival)] {
+                let report = try await fixture.registry.orders.importNumbers(
+                    id == "a" ? first : second,
+                    isCaughtUp: isCaughtUp,
+                    RegistryFixture.request(id, caller)
+                )
+                result.append("\(report.changed) \(report.unchanged) \(report.withoutCustomer) \(report.problems)")
+                if id == "c" { #expect(report.changed == 0 && report.unchanged > 30) }
+                if id == "d" { #expect(report.withoutCustomer == 0 && report.problems.count > 50) }
+            }
+            let versions = first.map { fixture.registers.local(RegisterKeys.key($0.number))?.version.number }
+            results.append(result + ["\(versions)"])
+        }
+        #expect(results[0] == results[1])
     }
 
     @Test("A row that breaks a rule is rejected without a round, unless the carrier already holds its number")

@@ -19,34 +19,22 @@ public struct MailAddress: Hashable, Sendable {
 
     /// Parses and lowercases an address. Returns `nil` if the text is not a valid email address.
     public init?(_ text: some StringProtocol) {
-        guard text.utf8.count <= Self.maximumLength else {
-            return nil
-        }
-        let parts = text.utf8.split(separator: UInt8(ascii: "@"), omittingEmptySubsequences: false)
-        guard parts.count == 2, Self.isLocalPart(parts[0]), Self.isDomain(parts[1]) else {
-            return nil
-        }
+        var text = String(text)
+        guard text.utf8.count <= Self.maximumLength, text.withUTF8(Self.isAddress) else { return nil }
         self.text = text.lowercased()
     }
 
-    private static func isLocalPart(_ bytes: some Collection<UInt8>) -> Bool {
-        let symbols = Array("!#$%&'*+-/=?^_`{|}~".utf8)
-        return bytes.count <= 64
-            && bytes.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false).allSatisfy { atom in
-                !atom.isEmpty
-                    && atom.allSatisfy { byte in
-                        FieldText.isLetter(byte) || FieldText.isDigit(byte) || symbols.contains(byte)
-                    }
-            }
-    }
-
-    private static func isDomain(_ bytes: some Collection<UInt8>) -> Bool {
-        let hyphen = UInt8(ascii: "-")
-        return bytes.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false).allSatisfy { label in
-            let label = Array(label)
-            return (1...63).contains(label.count) && label.first != hyphen && label.last != hyphen
-                && label.allSatisfy { FieldText.isLetter($0) || FieldText.isDigit($0) || $0 == hyphen }
+    private static func isAddress(_ bytes: UnsafeBufferPointer<UInt8>) -> Bool {
+        guard let at = bytes.firstIndex(of: UInt8(ascii: "@")), at <= 64 else { return false }
+        let (dot, hyphen): (UInt8, UInt8) = (UInt8(ascii: "."), UInt8(ascii: "-"))
+        let isPlain = { (byte: UInt8) in FieldText.isLetter(byte) || FieldText.isDigit(byte) || byte == hyphen }
+        return bytes[..<at].split(separator: dot, omittingEmptySubsequences: false).allSatisfy { atom in
+            !atom.isEmpty && atom.allSatisfy { isPlain($0) || "!#$%&'*+/=?^_`{|}~".utf8.contains($0) }
         }
+            && bytes[(at + 1)...].split(separator: dot, omittingEmptySubsequences: false).allSatisfy { label in
+                (1...63).contains(label.count) && label.first != hyphen && label.last != hyphen
+                    && label.allSatisfy(isPlain)
+            }
     }
 }
 

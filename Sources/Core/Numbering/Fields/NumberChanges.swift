@@ -38,39 +38,50 @@ package struct NumberChanges: Hashable, Sendable {
     ///
     /// - Throws: `FieldError` for the first invalid value or unknown field, in order of field name.
     package init(_ values: [String: String], plan: NumberingPlan?, fields: [CustomField] = []) throws(FieldError) {
-        var edits: [FieldEdit] = []
-        var custom: [CustomValue] = []
-        edits.reserveCapacity(values.count)
+        self.init()
         for (name, text) in values.sorted(by: { $0.key < $1.key }) where TagEdit(rawValue: name) == nil {
-            guard let field = NumberField(rawValue: name) else {
-                if name == Self.keepingName || name == Self.correctingName {
-                    let isOn = ["yes", "true"].contains(text)
-                    guard isOn || ["no", "false", ""].contains(text) else {
-                        throw FieldError(field: name, value: text, rule: "must be true or false")
-                    }
-                    if name == Self.keepingName { keepsReachability = isOn } else { correctsCustomer = isOn }
-                    continue
+            if let field = NumberField(rawValue: name) {
+                try set(field, to: text, plan: plan)
+            } else if name == Self.keepingName || name == Self.correctingName {
+                let isOn = ["yes", "true"].contains(text)
+                guard isOn || ["no", "false", ""].contains(text) else {
+                    throw FieldError(field: name, value: text, rule: "must be true or false")
                 }
-                guard let defined = fields.named(name) else { throw FieldError(unknownField: name) }
-                guard !custom.contains(where: { $0.name == defined.name }) else {
-                    throw FieldError(field: defined.key, value: "", rule: "must be given only once")
-                }
-                if try SealedPlaceholder.matches(text, in: defined.key) {
-                    placeholderField = defined.key
-                } else {
-                    custom.append(try defined.value(text))
-                }
-                continue
-            }
-            if try SealedPlaceholder.matches(text, in: name) {
-                guard NumberField.sealable.contains(field) else { throw SealedPlaceholder.error(in: name) }
-                placeholderField = name
+                if name == Self.keepingName { keepsReachability = isOn } else { correctsCustomer = isOn }
             } else {
-                Self.set(try FieldEdit(field, text: text, plan: plan), in: &edits)
+                guard let defined = fields.named(name) else { throw FieldError(unknownField: name) }
+                try set(defined, to: text)
             }
         }
-        self.edits = edits + (try Self.tagEdits(values))
-        self.custom = custom.sorted { $0.name < $1.name }
+        edits += try Self.tagEdits(values)
+    }
+
+    /// Validates a field's value and adds it. If `earlier` changes under the same plan have that text, it is valid.
+    package mutating func set(
+        _ field: NumberField,
+        to text: String,
+        plan: NumberingPlan?,
+        after earlier: NumberChanges = .none
+    ) throws(FieldError) {
+        if let same = earlier.edits.first(where: { $0.field == field && $0.text == text }) {
+            Self.set(same, in: &edits)
+        } else if try SealedPlaceholder.matches(text, in: field.name) {
+            guard NumberField.sealable.contains(field) else { throw SealedPlaceholder.error(in: field.name) }
+            placeholderField = field.name
+        } else {
+            Self.set(try FieldEdit(field, text: text, plan: plan), in: &edits)
+        }
+    }
+
+    package mutating func set(_ field: CustomField, to text: String) throws(FieldError) {
+        guard !custom.contains(where: { $0.name == field.name }) else {
+            throw FieldError(field: field.key, value: "", rule: "must be given only once")
+        }
+        if try SealedPlaceholder.matches(text, in: field.key) {
+            placeholderField = field.key
+        } else {
+            custom.insert(try field.value(text), at: custom.count { $0.name < field.name })
+        }
     }
 
     /// Validates values whose country is checked elsewhere. `plan` is that of the likeliest country.
@@ -99,18 +110,15 @@ package struct NumberChanges: Hashable, Sendable {
 
     /// Adds an edit at its place in `NumberField` order, or replaces the existing edit for the same field.
     private static func set(_ edit: FieldEdit, in edits: inout [FieldEdit]) {
-        var index = 0
-        for field in fieldOrder {
-            let isPresent = index < edits.count && edits[index].field == field && !edits[index].isTagEdit
-            if field == edit.field {
-                if isPresent { edits[index] = edit } else { edits.insert(edit, at: index) }
-                return
-            }
-            if isPresent { index += 1 }
+        let place: Int = PlainField.position(of: edit.field)
+        let index: Int = edits.count { !$0.isTagEdit && PlainField.position(of: $0.field) < place }
+        if index < edits.count, edits[index].field == edit.field, !edits[index].isTagEdit {
+            edits[index] = edit
+        } else {
+            if edits.isEmpty { edits.reserveCapacity(6) }
+            edits.insert(edit, at: index)
         }
     }
-
-    private static let fieldOrder = NumberField.allCases
 
     private var newValues: some Sequence<FieldEdit.Value> { edits.lazy.map { $0.value } }
 

@@ -110,7 +110,7 @@ package final class PlainField: Hashable, Sendable {
     fileprivate static let byField = NumberField.allCases.map { field in all.first { $0.field == field } }
     private static let byProperty = NumberProperty.allCases.map { property in all.first { $0.property == property } }
 
-    fileprivate static func position(of value: some CaseIterable) -> Int { Int(unsafeBitCast(value, to: UInt8.self)) }
+    static func position(of value: some CaseIterable) -> Int { Int(unsafeBitCast(value, to: UInt8.self)) }
 
     package static func == (one: PlainField, other: PlainField) -> Bool { one === other }
     package func hash(into hasher: inout Hasher) { hasher.combine(name) }

@@ -220,6 +220,17 @@ extension NumberState {
 }
 
 extension NumberChanges {
+    /// Whether a row with these values and this state repeats what its carrier's number in service already has. Most
+    /// rows of a billing file do, and `SyncNumber` would find no step for them.
+    package func restate(_ record: NumberRecord, as state: NumberState?, of ocn: OCN, _ context: CommandContext) -> Bool
+    {
+        // The steps of an earlier attempt have IDs that start alike, and count as changes.
+        let stem = context.requestID.text.utf8.prefix(48)
+        return record.ocn == ocn && record.state.isBilled && record.state == state ?? record.state
+            && record.port?.isOpen != true && context.denial(of: .importNumbers, resource: record.resource) == nil
+            && !record.requests.entries.contains { $0.request.id.text.utf8.starts(with: stem) } && areMet(by: record)
+    }
+
     /// Whether a record already has these values. A postal code that stays the same doesn't move its location.
     fileprivate func areMet(by record: NumberRecord) -> Bool {
         var edited = record

@@ -26,7 +26,10 @@ package struct CustomerColumns: Hashable, Sendable {
 
     static let companyHeadings: [String] = ["companyname", "businessname"]
 
-    private var columns: [Column: Int] = [:]
+    private var name: Int?
+    private var reference: Int?
+    private var mail: Int?
+    private(set) var targets: [Int: String] = [:]
 
     package static func isName(_ heading: String) -> Bool { Column.name.headings.contains(heading.listKey) }
 
@@ -44,6 +47,7 @@ package struct CustomerColumns: Hashable, Sendable {
         // In our own export, a custom field such as `account_name` says nothing about the customer.
         let isExport = [NumberField.number, .version, .updatedAt].map(\.name).allSatisfy(places.header.columns.contains)
         let custom = isExport ? mapping.customFields.active.map(\.name.listKey) : []
+        var columns: [Column: Int] = [:]
         for column in Column.allCases {
             let isExpected = hasCustomer || !columns.isEmpty
             let headings: [String] =
@@ -60,67 +64,22 @@ package struct CustomerColumns: Hashable, Sendable {
                 columns[column] = try places.take([heading])
             }
         }
+        (name, reference, mail) = (columns[.name], columns[.reference], columns[.mail])
+        targets = Dictionary(uniqueKeysWithValues: columns.map { ($1, $0.rawValue) })
     }
 
-    var targets: [Int: String] { Dictionary(uniqueKeysWithValues: columns.map { ($1, $0.rawValue) }) }
-
-    func texts(in record: CSVRecord, _ places: ColumnPlaces) throws(FieldError) -> [Column: String] {
-        var texts: [Column: String] = [:]
-        for (column, place) in columns {
+    /// Returns a row's cells. `own` is the one for the number's `customer` field.
+    func cells(in record: CSVRecord, _ places: ColumnPlaces, own: String?) throws(FieldError) -> CustomerCells {
+        func text(_ place: Int?) throws(FieldError) -> String? {
+            guard let place else { return nil }
             // These refuse a cell that a spreadsheet has damaged, and a ditto mark.
             _ = try places.text(of: .reference, place, record)
             _ = try places.text(of: .customer, place, record)
-            texts[column] = places.text(place, record)
+            return places.text(place, record)
         }
-        return texts
-    }
-}
-
-extension NumberList.Entry {
-    /// The text for the number's `customer` field, and the customer to add if there is none like it. Returns `nil` if the row says
-    /// nothing about customers.
-    package var describedCustomer: (text: String, customer: ListedCustomer?)? {
-        let own = values.first { $0.field == .customer }?.text
-        let isID = own.flatMap { CustomerID($0) } != nil
-        // A sealed custom field, such as `account_name`, can be one of these columns too. Without an ID, the row is rejected.
-        for case let cell? in [own, customer[.name], customer[.reference]] where SealedPlaceholder.occurs(in: cell) {
-            return isID ? nil : (cell, nil)
-        }
-        // Next to one of the other two, a column that is headed `Customer` has what that one lacks.
-        let account =
-            isID ? own : customer[.reference] ?? (customer[.name] == nil || customer[.name] == own ? nil : own)
-        let reference = filled(account)
-        guard let name = filled(customer[.name]) ?? filled(own) ?? reference else {
-            return own == nil ? nil : ("", nil)
-        }
-        // Without its account number, a customer can't be told from one that another row adds.
-        guard account == nil || reference != nil else { return (name, nil) }
-        return (reference ?? name, ListedCustomer(name: name, reference: reference, mail: mail))
+        return try CustomerCells(own: own, name: text(name), reference: text(reference), mail: text(mail))
     }
 
-    /// The cell for the customer's email address, if it has something else.
-    package var unreadMail: String? { mail == nil ? filled(customer[.mail]) : nil }
-
-    private static func isMailDelimiter(_ byte: UInt8) -> Bool {
-        switch Unicode.Scalar(byte) {
-        case ",", ";", ":", " ", "<", ">", "(", ")", "[", "]", "\"": true
-        default: false
-        }
-    }
-
-    /// The first address in a cell such as `Front Desk <desk@example.com>; bills@example.com`.
-    private var mail: String? {
-        guard let cell = filled(customer[.mail]) else { return nil }
-        let words: [String] =
-            cell.utf8.contains(where: Self.isMailDelimiter)
-            ? cell.utf8.split(whereSeparator: Self.isMailDelimiter).map { String(Substring($0)) } : [cell]
-        return words.first { MailAddress($0) != nil }
-    }
-
-    private func filled(_ cell: String?) -> String? { CustomerColumns.filled(cell) }
-}
-
-extension CustomerColumns {
     /// Returns a cell with plain spaces, or `nil` if it is blank or says that there is no value.
     static func filled(_ cell: String?) -> String? {
         guard let text = cell.map(plainlySpaced).flatMap(InventoryList.said) else { return nil }

@@ -16,7 +16,8 @@ enum DialPlanText: Equatable {
     static let rule = "must be one telephone number or a range, not a dial pattern"
 
     init(_ text: String) {
-        guard !text.utf8.allSatisfy(Self.isOrdinary), text.utf8.count <= 4 * NumberText.longestText else {
+        var text: String = text
+        guard !text.withUTF8({ $0.allSatisfy(Self.isOrdinary) }), text.utf8.count <= 4 * NumberText.longestText else {
             self = .plain(text)
             return
         }

@@ -120,7 +120,7 @@ public struct NumberColumns: Hashable, Sendable {
     /// Returns the numbers of a row that has a valid range, or several numbers and ranges in one cell.
     func ranges(in record: CSVRecord, _ places: ColumnPlaces) -> [NumberRange]? {
         guard let pieces = NumberTexts.several(in: record.fields[first]) else {
-            return (try? range(in: record, places)).map { [$0] }
+            return (try? range(written(in: record, places), in: record, places)).map { [$0] }
         }
         guard !isRange else { return nil }
         let ranges: [NumberRange] = pieces.compactMap { piece in
@@ -133,8 +133,10 @@ public struct NumberColumns: Hashable, Sendable {
     }
 
     /// Returns the range that a row describes, or `nil` if its number column holds a single number.
-    private func range(in record: CSVRecord, _ places: ColumnPlaces) throws(FieldError) -> NumberRange? {
-        guard case .plain(let text) = written(in: record, places) else { return nil }
+    private func range(_ written: DialPlanText, in record: CSVRecord, _ places: ColumnPlaces) throws(FieldError)
+        -> NumberRange?
+    {
+        guard case .plain(let text) = written else { return nil }
         try checkDoubtfulCells(record, places)
         let (lastText, countText) = (places.word(last, record), places.word(count, record))
         let size: Int? = count == nil ? nil : Int(countText.filter { $0 != "," })
@@ -166,10 +168,11 @@ public struct NumberColumns: Hashable, Sendable {
 
     /// Returns the text of a row's number. A valid range has been expanded by now, so this reports the invalid ones.
     func text(in record: CSVRecord, _ places: ColumnPlaces) throws(FieldError) -> String {
-        guard try range(in: record, places) == nil else {
+        let written: DialPlanText = written(in: record, places)
+        guard try range(written, in: record, places) == nil else {
             throw places.problem(first, record, "must be a single number here, not a range")
         }
-        switch written(in: record, places) {
+        switch written {
         case .plain(let text): return try international(text, in: record, places)
         case .pattern: throw places.problem(first, record, DialPlanText.rule)
         case .catchAll:

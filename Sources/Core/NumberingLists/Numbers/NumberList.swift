@@ -8,7 +8,7 @@ public struct NumberList: MappableList {
         public var values: [Value]
         /// The cells of custom fields, by key.
         package var custom: [String: String] = [:]
-        package var customer: [CustomerColumns.Column: String] = [:]
+        package var customer: CustomerCells
         /// When the row's service ended or will end.
         package var disconnectedAt: Timestamp?
 
@@ -128,16 +128,23 @@ public struct NumberList: MappableList {
         return Entry(
             values: values,
             custom: try custom.texts(in: record, places),
-            customer: try customer.texts(in: record, places),
+            customer: try customer.cells(in: record, places, own: values.first { $0.field == .customer }?.text),
             disconnectedAt: try disconnect?.time(in: record, places)
                 ?? (state?.isEnded == true ? endDates.compactMap { $0.likelyTime(in: record, places) }.max() : nil)
         )
     }
 
-    /// The text of a row's number, even if another cell is wrong.
-    package func numberText(in record: CSVRecord) -> String? {
-        numbers.writtenText(in: record, places).flatMap { try? numbers.international($0, in: record, places) }
+    /// The text of a row's number, even if another cell is wrong. A row that is skipped has none.
+    func numberText(in record: CSVRecord) -> String? {
+        if record.problem == nil, places.fits(record) {
+            guard !numbers.hasNoNumber(record, places) else { return nil }
+            if case .notHeld? = try? state(record) { return nil }
+        }
+        return numbers.writtenText(in: record, places).flatMap { try? numbers.international($0, in: record, places) }
     }
+
+    /// The columns that say who a row's customer is.
+    var customerPlaces: [Int] { customer.targets.keys + zip(columns, fields).filter { $1 == .customer }.map(\.0) }
 
     /// Returns `nil` if the row says nothing about its state.
     private func state(_ record: CSVRecord) throws(FieldError) -> InventoryState? {

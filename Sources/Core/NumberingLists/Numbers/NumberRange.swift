@@ -16,10 +16,8 @@ public struct NumberRange: RandomAccessCollection, Hashable, Sendable {
     /// Parses a range in one piece of text. Returns `nil` if the text is not written as a range.
     public init?(_ text: String) throws(Problem) {
         // Almost every text is a single number, so rule those out cheaply.
-        let isDigit = { (byte: UInt8) in (0x30...0x39).contains(byte) }
-        guard !text.utf8.dropFirst().allSatisfy(isDigit), text.utf8.count <= 4 * NumberText.longestText,
-            text.utf8.count(where: isDigit) > 10 || text.utf8.contains(where: { $0 > 0x39 || $0 == UInt8(ascii: "*") })
-        else { return nil }
+        var written: String = text
+        guard written.withUTF8(Self.mayBeRange) else { return nil }
         let text = text.lowercased()
         if let (first, last) = Self.wildcardEnds(text) {
             try self.init(first, last.value)
@@ -74,6 +72,12 @@ public struct NumberRange: RandomAccessCollection, Hashable, Sendable {
 
     /// The words that stand between the ends of a range.
     static let words: Set<String> = ["to", "through", "thru", "till", "until", "..", "...", "\u{2026}", "~"]
+
+    private static func mayBeRange(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
+        let isDigit = { (byte: UInt8) in (0x30...0x39).contains(byte) }
+        return !text.dropFirst().allSatisfy(isDigit) && text.count <= 4 * NumberText.longestText
+            && (text.count(where: isDigit) > 10 || text.contains { $0 > 0x39 || $0 == UInt8(ascii: "*") })
+    }
 
     /// Returns the ends of `212-555-01XX`, or `nil` for other text.
     private static func wildcardEnds(_ text: String) -> (Digits, Digits)? {

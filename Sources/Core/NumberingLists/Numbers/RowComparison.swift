@@ -26,17 +26,18 @@ package struct RowComparison: Sendable {
     {
         var repeated = NumberBits()
         var accounts: [String: ListedCustomer] = [:]
-        var previous: (cells: [CustomerColumns.Column: String], own: String?) = ([:], nil)
+        var previous: [String]?
+        let customerPlaces: [Int] = list.customerPlaces
         try pass { record in
-            guard let (number, entry) = Self.read(record, list, reader) else { return }
+            guard let number = Self.number(in: record, list, reader) else { return }
             if !listed.insert(number) { repeated.insert(number) }
-            guard addsCustomers, let entry, (try? entry.state(at: now)) != .aging else { return }
+            guard addsCustomers, list.places.fits(record) else { return }
             // A customer's rows usually follow each other, and the same cells say nothing new.
-            let own: String? = entry.values.first { $0.field == .customer }?.text
-            guard previous != (entry.customer, own) else { return }
-            previous = (entry.customer, own)
-            let described: ListedCustomer? = entry.describedCustomer?.customer
-            if described?.mail == nil { unreadMail = unreadMail ?? entry.unreadMail }
+            if let previous, customerPlaces.allSatisfy({ previous[$0] == record.fields[$0] }) { return }
+            guard case .entry(let entry) = list.read(record), (try? entry.state(at: now)) != .aging else { return }
+            previous = record.fields
+            let described: ListedCustomer? = entry.customer.described?.customer
+            if described?.mail == nil { unreadMail = unreadMail ?? entry.customer.unreadMail }
             guard let customer = described else { return }
             let known = accounts[customer.accountKey]?.completed(by: customer) ?? customer
             accounts[customer.accountKey] = known
@@ -49,7 +50,8 @@ package struct RowComparison: Sendable {
         guard !repeated.isEmpty else { return }
         var mentions: [TelephoneNumber: [Mention]] = [:]
         try pass { record in
-            guard let (number, entry) = Self.read(record, list, reader), repeated.contains(number) else { return }
+            guard let number = Self.number(in: record, list, reader), repeated.contains(number) else { return }
+            let entry: NumberList.Entry? = if case .entry(let entry) = list.read(record) { entry } else { nil }
             let state = try? entry?.state(at: now)
             let end = state == .aging ? entry?.disconnectedAt ?? .epoch : nil
             mentions[number, default: []].append(Mention(line: record.line, claim: entry?.claim(state), end: end))
@@ -89,14 +91,8 @@ package struct RowComparison: Sendable {
             + (labels.count > 5 ? " and \(labels.count - 5) more" : "")
     }
 
-    private static func read(_ record: CSVRecord, _ list: NumberList, _ reader: NumberReader) -> (
-        TelephoneNumber, NumberList.Entry?
-    )? {
-        switch list.read(record) {
-        case .entry(let entry): (try? reader.number(entry.number)).map { ($0, entry) }
-        case .wrong, .malformed: list.numberText(in: record).flatMap { try? reader.number($0) }.map { ($0, nil) }
-        case .nothing: nil
-        }
+    private static func number(in record: CSVRecord, _ list: NumberList, _ reader: NumberReader) -> TelephoneNumber? {
+        list.numberText(in: record).flatMap { try? reader.number($0) }
     }
 
     /// A number's past lines give way to its present one, or else to the one that ended last.
@@ -134,7 +130,7 @@ extension NumberList.Entry {
 
     fileprivate func claim(_ state: NumberState?) -> Int {
         let fields: [NumberField] = [.ocn, .reference, .routingNumber, .reachability]
-        let owner = describedCustomer.map { $0.customer?.accountKey ?? $0.text }
+        let owner = customer.described.map { $0.customer?.accountKey ?? $0.text }
         return ([owner, state?.rawValue] + values.filter { fields.contains($0.field) }.map(\.text)).hashValue
     }
 }

@@ -23,8 +23,8 @@ package struct RowConflicts: Sendable {
         set { rows[number, default: [:]][line] = newValue }
     }
 
-    /// Whether other rows describe this row's customer differently.
-    package func disputesCustomer(of entry: NumberList.Entry) -> Bool {
-        !accounts.isEmpty && entry.describedCustomer?.customer.flatMap { accounts[$0.accountKey] } != nil
+    /// Whether other rows describe a customer differently.
+    package func disputes(_ customer: ListedCustomer) -> Bool {
+        !accounts.isEmpty && accounts[customer.accountKey] != nil
     }
 }

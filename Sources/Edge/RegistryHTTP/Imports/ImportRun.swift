@@ -159,6 +159,7 @@ struct ImportRun {
         async throws
     {
         var reader: ListReader<Importer.List> = try table.reader()
+        reader.dropExamples()
         let (list, size) = (reader.list, min(Importer.partSize, limits.partSize))
         let retryTimeout: Duration = job.settings.isAwaited ? .zero : limits.retryTimeout
         let lanes = (0..<min(Self.window, max(1, ProcessInfo.processInfo.activeProcessorCount / 2))).map { _ in
@@ -207,8 +208,9 @@ struct ImportRun {
         as id: RequestID,
         retryTimeout: Duration
     ) async throws -> Part {
-        var part = Part(records: records)
+        var (part, importer): (Part, Importer) = (Part(records: records), importer)
         var rows: [(line: Int, entry: Importer.Row)] = []
+        rows.reserveCapacity(records.count)
         for (index, record) in records.enumerated() {
             let compared: ComparedRow<Importer.Row>
             switch list.read(record) {
@@ -230,7 +232,7 @@ struct ImportRun {
         let deadline: ContinuousClock.Instant = .now + retryTimeout
         while !rows.isEmpty {
             let watch = RouteWatch(of: id)
-            let answer: Answer<ImportReport> = await Reading.withoutClient { [rows] in
+            let answer: Answer<ImportReport> = await Reading.withoutClient { [rows, importer] in
                 await Answer.of { try await watch.observing { try await importer.apply(rows) } }
             }
             var report = ImportReport()
@@ -244,8 +246,9 @@ struct ImportRun {
             report.problems.removeAll { open.contains($0.line) }
             report.routeWarnings = watch.warnings
             part.report.add(report)
+            guard !open.isEmpty else { break }
             rows.removeAll { !open.contains($0.line) }
-            if !rows.isEmpty { try await Task.sleep(for: .milliseconds(200)) }
+            try await Task.sleep(for: .milliseconds(200))
         }
         return part
     }

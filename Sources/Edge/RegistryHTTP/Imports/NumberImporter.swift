@@ -29,6 +29,9 @@ struct NumberImporter: RowImporter {
     private let now: Timestamp
     private let numbering: NumberingPolicy
     private let isCaughtUp: Bool
+    /// A row usually repeats most cells of the one before, and those need not be checked again.
+    private var previous: (code: UInt16, changes: NumberChanges) = (0, .none)
+    private var customer: (cells: CustomerCells, described: CustomerCells.Description?) = (.none, nil)
 
     init(_ list: NumberList, _ context: ImportContext, _ outcome: inout ImportOutcome, pass: @escaping Pass)
         async throws
@@ -44,7 +47,7 @@ struct NumberImporter: RowImporter {
             keepsReachability: query.keepReachability ?? false,
             correctsCustomers: query.correctCustomer ?? false,
             ocn: query.ocn,
-            fields: context.mapping.customFields
+            fields: context.mapping.customFields.active
         )
         var count: Int = 0
         comparison = try RowComparison(list, reader: reader, addsCustomers: options.addsCustomers, at: now) { body in
@@ -64,7 +67,7 @@ struct NumberImporter: RowImporter {
         isCaughtUp = count > Self.rowsForCatchingUp ? await context.registry.orders.catchUpForImport() : false
     }
 
-    func row(_ entry: NumberList.Entry, line: Int) throws(FieldError) -> ComparedRow<NumberImportRow> {
+    mutating func row(_ entry: NumberList.Entry, line: Int) throws(FieldError) -> ComparedRow<NumberImportRow> {
         let number: TelephoneNumber = try context.configuration.listedNumber(entry.number)
         switch comparison.conflicts[number, line] {
         case .superseded: return .skip
@@ -72,7 +75,7 @@ struct NumberImporter: RowImporter {
         case .contradicts(let line): return .reject(.contradicts(line))
         case nil:
             var row: NumberImportRow = try row(entry, of: number)
-            row.keepsCustomer = options.keepsCustomers || comparison.conflicts.disputesCustomer(of: entry)
+            row.keepsCustomer = options.keepsCustomers || row.customer.map(comparison.conflicts.disputes) == true
             return .apply(row)
         }
     }
@@ -97,47 +100,16 @@ struct NumberImporter: RowImporter {
         )
     }
 
-    private func row(_ entry: NumberList.Entry, of number: TelephoneNumber) throws(FieldError) -> NumberImportRow {
-        let plan = numbering.plan(of: number)
+    private mutating func row(_ entry: NumberList.Entry, of number: TelephoneNumber) throws(FieldError)
+        -> NumberImportRow
+    {
+        let plan: NumberingPlan? = numbering.plan(of: number)
+        if previous.code != number.callingCode { previous = (number.callingCode, .none) }
         var row = NumberImportRow(line: 0, number: number, ocn: options.ocn, changes: .none)
         (row.state, row.disconnectedAt) = (try entry.state(at: now), entry.disconnectedAt)
-        var texts = try texts(of: entry, plan, for: &row)
-        let customer = NumberField.customer.name
-        row.hasCustomerColumn = texts[customer] != nil || !entry.customer.isEmpty
-        if options.addsCustomers, row.state != .reserved, let described = entry.describedCustomer {
-            (texts[customer], row.customer) = (described.text, described.customer)
-            row.lacksAccount = !described.text.isEmpty && row.customer == nil
-        }
-        if options.keepsBlank { texts = texts.filter { !$0.value.allSatisfy(\.isWhitespace) } }
-        // Neither state takes fields. The customer and the reference tell whose line has ended.
-        if row.state == .aging || row.state == .reserved {
-            (texts, row.padded) = (
-                texts.filter { [customer, NumberField.reference.name].contains($0.key) && row.state == .aging }, [:]
-            )
-        }
-        let choices = options.fields.filter { $0.kind == .choice }.map { (name: $0.name, key: $0.key) }
-        for (name, key) in choices + [(NumberField.certificate.name, NumberField.certificate.name)] {
-            guard let text = texts[key] else { continue }
-            do throws(FieldError) { _ = try NumberChanges([key: text], plan: plan, fields: options.fields) } catch {
-                row.unsettable.append((name, text, error))
-                texts[key] = nil
-            }
-        }
-        row.changes = try NumberChanges(texts, plan: plan, fields: options.fields)
-        row.changes.keepsReachability = options.keepsReachability
-        row.changes.correctsCustomer = options.correctsCustomers
-        return row
-    }
-
-    /// Returns the cells of the fields that a carrier can set, and notes in `row` what the other cells say.
-    private func texts(of entry: NumberList.Entry, _ plan: NumberingPlan?, for row: inout NumberImportRow)
-        throws(FieldError) -> [String: String]
-    {
-        var changes = entry.custom
         for value in entry.values {
-            let text = value.text
+            let text: String = value.text
             switch value.field {
-            case .number: break
             case .ocn where !text.isEmpty:
                 guard let code = OCN(written: text) else {
                     throw FieldError(field: "ocn", value: text, rule: "must be 4 digits or capital letters")
@@ -146,19 +118,54 @@ struct NumberImporter: RowImporter {
             // Another system's column of that name counts something else.
             case .version where entry.number.hasPrefix("+") || entry.values.contains { $0.field == .updatedAt }:
                 row.version = UInt64(text).flatMap { $0 > 0 ? $0 : nil }
-            case let field where field.editors != .registry:
-                let whole =
-                    !plan.has(.places) && field == .locationZIP ? nil : SpreadsheetDigits.padded(text, as: field)
-                changes[field.name] = whole ?? text
-                guard let whole else { break }
-                let rule = "is too short: a spreadsheet may have dropped the leading zero of \(whole)"
-                row.padded[field] = FieldError(field: field.name, value: text, rule: rule)
-            default:
-                break
+            case let field where field.editors != .registry && field != .customer: try set(field, text, plan, in: &row)
+            default: break
             }
         }
+        if let text = customerText(in: entry.customer, for: &row) { try set(.customer, text, plan, in: &row) }
+        for field in entry.custom.isEmpty ? [] : options.fields {
+            guard let text = entry.custom[field.key], takes(text, as: nil, in: row.state) else { continue }
+            do throws(FieldError) { try row.changes.set(field, to: text) } catch {
+                guard field.kind == .choice else { throw error }
+                row.unsettable.append((field.name, text, error))
+            }
+        }
+        row.changes.keepsReachability = options.keepsReachability
+        row.changes.correctsCustomer = options.correctsCustomers
+        previous.changes = row.changes
+        return row
+    }
 
-        return changes
+    /// Returns the text for the number's `customer` field, and notes in `row` what else the cells say.
+    private mutating func customerText(in cells: CustomerCells, for row: inout NumberImportRow) -> String? {
+        row.hasCustomerColumn = cells != .none
+        guard options.addsCustomers, row.state != .reserved else { return cells.own }
+        if customer.cells != cells { customer = (cells, cells.described) }
+        guard let described = customer.described else { return cells.own }
+        (row.customer, row.lacksAccount) = (described.customer, !described.text.isEmpty && described.customer == nil)
+        return described.text
+    }
+
+    /// Whether a cell counts. A reserved or aging number has no fields, but two of them tell whose line has ended.
+    private func takes(_ text: String, as field: NumberField?, in state: NumberState?) -> Bool {
+        guard !options.keepsBlank || !text.allSatisfy(\.isWhitespace) else { return false }
+        return state == .aging ? field == .customer || field == .reference : state != .reserved
+    }
+
+    private func set(_ field: NumberField, _ text: String, _ plan: NumberingPlan?, in row: inout NumberImportRow)
+        throws(FieldError)
+    {
+        guard takes(text, as: field, in: row.state) else { return }
+        let whole: String? =
+            field == .locationZIP && !plan.has(.places) ? nil : SpreadsheetDigits.padded(text, as: field)
+        if let whole {
+            let rule: String = "is too short: a spreadsheet may have dropped the leading zero of \(whole)"
+            row.padded[field] = FieldError(field: field.name, value: text, rule: rule)
+        }
+        do { try row.changes.set(field, to: whole ?? text, plan: plan, after: previous.changes) } catch {
+            guard field == .certificate else { throw error }
+            row.unsettable.append((field.name, text, error))
+        }
     }
 }
 

@@ -18,7 +18,8 @@ protocol RowImporter: Sendable {
 
     /// Writes what the rows depend on.
     func begin(_ outcome: inout ImportOutcome) async throws
-    func row(_ entry: List.Entry, line: Int) throws(FieldError) -> ComparedRow<Row>
+    /// Each part has its own copy of the importer, which can remember the row before.
+    mutating func row(_ entry: List.Entry, line: Int) throws(FieldError) -> ComparedRow<Row>
     /// Applies rows. The report must have the given positions in place of lines, which the numbers of a range share.
     func apply(_ rows: [(line: Int, entry: Row)]) async throws(RequestFailure) -> ImportReport
     func finish(_ outcome: inout ImportOutcome) async
