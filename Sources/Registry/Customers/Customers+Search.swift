@@ -1,4 +1,5 @@
 import Algorithms
+import Formats
 import Numbering
 
 /// Finds customers by their name or reference. The index knows only how those start.

@@ -39,7 +39,8 @@ extension Numbers {
                 }
                 last = candidate.cursor
                 guard let found = await record(candidate, query), query.admits(found.record, at: instant),
-                    found.record.number.digits.hasPrefix(digits), isFirst(candidate, found.record, search.source),
+                    digits.isEmpty || found.record.number.digits.hasPrefix(digits),
+                    isFirst(candidate, found.record, search.source),
                     !query.lacksRoute || routes.lacksRoute(found.record)
                 else {
                     budget.records -= 1
@@ -63,7 +64,7 @@ extension Numbers {
     /// search of several carriers has much to do at the start of each step.
     package func exportStep(for query: HoldingsQuery, caller: Caller) -> Int {
         let isPlain = caller.enforcedBoundary == nil && query.carriers == nil && query.text == nil && query.tag == nil
-        return (query.ocn ?? caller.ocn) != nil || isPlain ? 32 : records.limits.pageSize
+        return (query.ocn ?? caller.ocn) != nil || isPlain ? 128 : records.limits.pageSize
     }
 
     /// Checks a query as `refusalOfListing` does, and replaces a customer's reference with the customer's ID.

@@ -36,10 +36,10 @@ extension Numbers {
         findings.reserveCapacity(numbers.count)
         let keys: [RegisterKey] = numbers.map { RegisterKeys.key($0) }
         let stored = await records.stored.reading { $0.registers(keys) }
-        for (number, (key, accepted)) in zip(numbers, zip(keys, stored)) {
-            let record: NumberRecord? = records.newerData.read(accepted?.version, as: NumberRecord.self).map {
-                orderBook.locallySettled($0, at: now)
-            }
+        let policy: NumberingPolicy = policy
+        for (index, number) in numbers.enumerated() {
+            var record: NumberRecord? = records.newerData.read(stored[index]?.version, as: NumberRecord.self)
+            if record?.port?.isOpen == true { record = record.map { orderBook.locallySettled($0, at: now) } }
             var finding = NumberFinding(number: number)
             if let record, !record.isAvailable(at: now) {
                 finding.state = record.effectiveState(at: now)
@@ -60,7 +60,7 @@ extension Numbers {
                 if finding.refusal == nil { finding.state = .available }
                 finding.obstacles = unregistered(number, for: caller) == nil ? [.notAssigned] : []
             }
-            if let since { finding.disconnected = await disconnection(key, record, since: since) }
+            if let since { finding.disconnected = await disconnection(keys[index], record, since: since) }
             findings.append(finding)
         }
         return findings

@@ -167,9 +167,10 @@ public final class Numbers: Sendable {
     {
         switch field {
         case .assignee: entry.record.ocn.flatMap(records.tables.company)
-        case .version: "\(entry.version)"
+        case .version: String(entry.version)
         case .state: entry.record.effectiveState(at: now).rawValue
-        case .lock where !entry.record.showsHold(to: caller): entry.record.withoutHold.text(of: field)
+        case .lock where entry.record.locks(shownTo: caller) != entry.record.locks:
+            entry.record.withoutHold.text(of: field)
         default: entry.record.text(of: field)
         }
     }
@@ -178,9 +179,10 @@ public final class Numbers: Sendable {
     package func cell(of field: NumberField, _ entry: Versioned<NumberRecord>, for caller: Caller?, now: Timestamp)
         -> String
     {
-        field.isVisible(to: caller, in: entry.record)
-            ? text(of: field, entry, for: caller, now: now) ?? ""
-            : entry.record.placeholder(for: field, shownTo: caller)
+        // Most cells are empty, whoever reads them.
+        guard let text = text(of: field, entry, for: caller, now: now) else { return "" }
+        return field.isVisible(to: caller, in: entry.record)
+            ? text : entry.record.placeholder(for: field, shownTo: caller)
     }
 
     private func refusal(

@@ -1,4 +1,4 @@
-import Registry
+import Formats
 import Testing
 
 struct ByteSearchTests {

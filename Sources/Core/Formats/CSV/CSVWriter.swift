@@ -27,21 +27,21 @@ package struct CSVWriter: Sendable {
     package mutating func field(_ text: String?) {
         if fieldCount > 0 { bytes.append(UInt8(ascii: ",")) }
         fieldCount += 1
-        guard let text, !text.isEmpty else { return }
+        if var text, !text.isEmpty { text.withUTF8 { append($0) } }
+    }
+
+    private mutating func append(_ text: UnsafeBufferPointer<UInt8>) {
         let quotes =
             CSVWriter.needsQuotes(text)
-            || quotesOtherDelimiters && text.utf8.contains(where: TableLayout.separators.contains)
+            || quotesOtherDelimiters && text.contains(where: TableLayout.separators.contains)
         if quotes { bytes.append(0x22) }
         if SpreadsheetText.needsApostrophe(text) { bytes.append(UInt8(ascii: "'")) }
-        if quotes {
-            for byte in text.utf8 {
-                if byte == 0x22 { bytes.append(0x22) }
-                bytes.append(byte)
-            }
-            bytes.append(0x22)
-        } else {
-            bytes.append(contentsOf: text.utf8)
+        guard quotes else { return bytes.append(contentsOf: text) }
+        for byte in text {
+            if byte == 0x22 { bytes.append(0x22) }
+            bytes.append(byte)
         }
+        bytes.append(0x22)
     }
 
     package mutating func endLine() {
@@ -57,10 +57,16 @@ package struct CSVWriter: Sendable {
         return bytes
     }
 
-    private static func needsQuotes(_ field: String) -> Bool {
-        isBlank(field.utf8.first) || isBlank(field.utf8.last)
-            || field.utf8.contains { $0 == 0x22 || $0 == 0x2C || $0 == 0x0A || $0 == 0x0D }
-            || SpreadsheetText.hasInnerFormula(field)
+    private static func needsQuotes(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
+        for index in text.indices {
+            switch text[index] {
+            case 0x22, 0x2C, 0x0A, 0x0D: return true
+            // A spreadsheet that also splits at semicolons and tabs would find a formula inside the cell.
+            case 0x3B, 0x09: if SpreadsheetText.begins(text.dropFirst(index + 1).first) { return true }
+            default: break
+            }
+        }
+        return isBlank(text.first) || isBlank(text.last)
     }
 
     private static func isBlank(_ byte: UInt8?) -> Bool { byte == 0x20 || byte == 0x09 }

@@ -6,7 +6,8 @@
 enum SpreadsheetText {
     private static let apostrophe = UInt8(ascii: "'")
 
-    private static func begins(_ byte: UInt8?) -> Bool {
+    /// Whether a formula can begin with this byte.
+    static func begins(_ byte: UInt8?) -> Bool {
         switch byte {
         case UInt8(ascii: "="), UInt8(ascii: "+"), UInt8(ascii: "-"), UInt8(ascii: "@"), 0x09, 0x0D: true
         default: false
@@ -15,26 +16,14 @@ enum SpreadsheetText {
 
     /// Whether a cell must be written with a leading apostrophe. A cell that already looks escaped gets a second
     /// apostrophe, so that its text survives a round trip.
-    static func needsApostrophe(_ text: String) -> Bool {
-        guard let first = text.utf8.first, first == apostrophe || begins(first) else { return false }
-        return begins(text.utf8.first { $0 != apostrophe }) && !isFigure(text)
-    }
-
-    /// Whether a spreadsheet that also splits at semicolons and tabs would find a formula inside an unquoted cell.
-    static func hasInnerFormula(_ text: String) -> Bool {
-        var isStart: Bool = false
-        for byte in text.utf8 {
-            if isStart, begins(byte) { return true }
-            isStart = byte == UInt8(ascii: ";") || byte == 0x09
-        }
-        return false
+    static func needsApostrophe(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
+        begins(text.first { $0 != apostrophe }) && !isFigure(text)
     }
 
     /// Whether the text is a signed numeric value, such as `+12125550123` or `-73.98`.
-    private static func isFigure(_ text: String) -> Bool {
-        let digits = text.utf8.dropFirst()
-        return (text.utf8.first == UInt8(ascii: "+") || text.utf8.first == UInt8(ascii: "-")) && !digits.isEmpty
-            && digits.allSatisfy { (0x30...0x39).contains($0) || $0 == UInt8(ascii: ".") }
+    private static func isFigure(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
+        (text.first == UInt8(ascii: "+") || text.first == UInt8(ascii: "-")) && text.count > 1
+            && text.dropFirst().allSatisfy { (0x30...0x39).contains($0) || $0 == UInt8(ascii: ".") }
     }
 
     /// Whether a cell that starts with this byte might be escaped, in which case `content` would change the cell's

@@ -77,24 +77,26 @@ extension NumberRecord {
         at now: Timestamp,
         requestedUnder plan: NumberingPlan? = nil
     ) -> [Refusal] {
-        let record = settled(at: now)
-        let state = record.effectiveState(at: now)
+        if let time = port?.nextEventAt, time <= now {
+            return settled(at: now).obstaclesToPorting(to: gaining, gainingRecord, at: now, requestedUnder: plan)
+        }
+        let state = effectiveState(at: now)
         guard state != .available else {
             return [.notAssigned]
         }
         var obstacles: [Refusal] = []
         if let gaining, let refusal = gainingRecord.refusalAsHolder(gaining) { obstacles.append(refusal) }
         let isPortable =
-            Self.portableStates.contains(state) || plan.map { record.isPortableWhileIdle(under: $0, at: now) } ?? false
-        if !isPortable || record.ocn == nil {
-            obstacles.append(state == .aging ? .aging(until: record.stateUntil ?? .latest) : .state(state))
+            Self.portableStates.contains(state) || plan.map { isPortableWhileIdle(under: $0, at: now) } ?? false
+        if !isPortable || ocn == nil {
+            obstacles.append(state == .aging ? .aging(until: stateUntil ?? .latest) : .state(state))
         }
-        if let gaining, gaining == record.ocn {
+        if let gaining, gaining == ocn {
             obstacles.append(.field(FieldError(portingTo: gaining)))
         }
-        let locks = record.locks.intersection(Self.portLocks)
+        let locks = locks.intersection(Self.portLocks)
         if !locks.isEmpty { obstacles.append(.portLocked(locks)) }
-        if let port = record.port, port.isOpen { obstacles.append(.portPending(since: port.requestedAt)) }
+        if let port, port.isOpen { obstacles.append(.portPending(since: port.requestedAt)) }
         return obstacles
     }
 }

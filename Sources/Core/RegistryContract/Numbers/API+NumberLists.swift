@@ -82,6 +82,12 @@ extension API {
             "since", optional: .time(orDay: .beginning),
             "Report whether each number was disconnected on or after this date (in UTC) or time."
         )
+        public let csv = Member("csv", .boolean, default: false, "Return the rows as CSV instead of JSON.")
+
+        /// The members of a row that a table has.
+        package static func columns(hasDate: Bool) -> [String] {
+            ["number", "state", "ocn", "assignee", "type", "obstacles"] + (hasDate ? ["disconnected"] : []) + ["detail"]
+        }
     }
 
     public struct LookUpReport: ResponseBody {

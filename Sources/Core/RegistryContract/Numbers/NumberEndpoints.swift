@@ -17,7 +17,9 @@ public struct NumberEndpoints: EndpointGroup {
         ], scope: .needs(.listHoldings)
     )
     public let lookUp = Endpoint<Void, API.LookUp, API.LookUpReport>(
-        .post, "/v1/numbers/lookup", "Look up numbers in bulk", .bulk, scope: .needs(.showNumber)
+        .post, "/v1/numbers/lookup", "Look up numbers in bulk", .bulk, media: ["text/csv"],
+        responseHeaders: ["E164-Count": "With `csv`, how many of the entries are valid, assignable numbers."],
+        scope: .needs(.showNumber)
     )
     public let show = Endpoint<String, API.NumberQuery, API.Number>(
         .get, "/v1/numbers/{number}", "Show a number", [.returnsVersion, .readsQuorum], access: .optional,

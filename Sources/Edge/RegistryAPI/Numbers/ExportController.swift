@@ -90,11 +90,7 @@ struct ExportController: Controller {
             holdings.after = next
             page = try await numbers.list(holdings, caller: caller)
         }
-        let headers: HTTPFields = [.contentType: TableWriter.Format.csv.mediaType, .cacheControl: "no-store"]
-        return Reply(
-            raw: Response(status: .ok, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: csv.bytes)))
-        )
-        .setting(.known("E164-Next"), page.next?.description).setting(.known("E164-Count"), "\(count)")
+        return Reply(csv, count: count).setting(.known("E164-Next"), page.next?.description)
     }
 
     /// Returns a page as rows of `table`, or as lines of JSON if there is no table.

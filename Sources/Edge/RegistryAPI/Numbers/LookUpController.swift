@@ -20,6 +20,7 @@ struct LookUpController: Controller {
             numbers: numbers,
             configuration: configuration
         )
+        guard !body.csv else { return table(rows, hasDate: body.since != nil) }
         return .written { writer in
             writer.beginObject()
             writer.name("items")
@@ -29,6 +30,13 @@ struct LookUpController: Controller {
             writer.member("asOf", asOf)
             writer.endObject()
         }
+    }
+
+    private func table(_ rows: [LookUp.Row], hasDate: Bool) -> Reply<API.LookUpReport> {
+        var csv = CSVWriter(capacity: 64 * rows.count)
+        csv.write(API.LookUp.columns(hasDate: hasDate))
+        for row in rows { csv.write(row.cells(hasDate: hasDate, records.tables)) }
+        return Reply(csv, count: rows.count { (try? $0.result.get())?.state != nil })
     }
 
     /// Writes an `API.LookUpRow`. A model would take longer than the lookup itself.

@@ -68,6 +68,14 @@ struct Reply<Output: APIShape> {
         status = response.status
     }
 
+    /// Returns a table that the command prints as it is, with the count that the command would otherwise parse it for.
+    init(_ table: CSVWriter, count: Int) {
+        let headers: HTTPFields = [
+            .contentType: "text/csv; charset=utf-8", .cacheControl: "no-store", .known("E164-Count"): "\(count)",
+        ]
+        self.init(raw: Response(status: .ok, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: table.bytes))))
+    }
+
     /// Returns the reply with a header that the endpoint declares. A `nil` value omits the header.
     consuming func setting(_ header: HTTPField.Name, _ value: String?) -> Reply {
         response.headers[header] = value

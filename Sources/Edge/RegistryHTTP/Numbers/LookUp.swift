@@ -8,6 +8,24 @@ package enum LookUp {
     package struct Row: Sendable {
         package let text: String
         package let result: Result<NumberFinding, Problem>
+
+        /// The row in a file with `API.LookUp.columns`.
+        package func cells(hasDate: Bool, _ tables: ReferenceData) -> [String] {
+            var cells: [String]
+            switch result {
+            case .failure(let problem):
+                cells = [FieldError(field: "", value: text, rule: "").value, "", "", "", "", "", problem.detail]
+            case .success(let finding):
+                cells = [
+                    finding.number.description, finding.state?.rawValue ?? "", finding.ocn?.description ?? "",
+                    finding.ocn.flatMap(tables.company) ?? "", finding.type?.rawValue ?? "",
+                    finding.obstacles.map { Problem(refused: $0).code.rawValue }.joined(separator: ", "),
+                    finding.refusal.map { Problem(refused: $0).detail } ?? "",
+                ]
+            }
+            if hasDate { cells.insert((try? result.get())?.disconnected?.rawValue ?? "", at: cells.count - 1) }
+            return cells
+        }
     }
 
     /// Returns one row per string, in order.

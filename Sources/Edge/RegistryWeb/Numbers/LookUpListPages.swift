@@ -90,22 +90,8 @@ struct LookUpListPages: Sendable {
     // MARK: - The file
 
     private static func file(_ rows: [LookUp.Row], _ request: PageRequest) -> Response {
-        let columns = ["number", "state", "ocn", "assignee", "type", "obstacles", "disconnected", "detail"]
-        return TableDownload("looked-up", columns: columns, request).response(
-            rows: rows.map { fields($0, request.site) }
+        TableDownload("looked-up", columns: API.LookUp.columns(hasDate: true), request).response(
+            rows: rows.map { $0.cells(hasDate: true, request.records.tables) }
         )
-    }
-
-    private static func fields(_ row: LookUp.Row, _ site: Site) -> [String] {
-        switch row.result {
-        case .failure(let problem): [row.text, "", "", "", "", "", "", reason(problem)]
-        case .success(let finding):
-            [
-                finding.number.description, finding.state?.rawValue ?? "", finding.ocn?.description ?? "",
-                finding.ocn.flatMap { site.records.tables.company(of: $0) } ?? "", finding.type?.rawValue ?? "",
-                finding.obstacles.map { Problem(refused: $0).code.rawValue }.joined(separator: ", "),
-                finding.disconnected?.rawValue ?? "", finding.refusal.map { reason(Problem(refused: $0)) } ?? "",
-            ]
-        }
     }
 }

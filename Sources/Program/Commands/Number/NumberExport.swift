@@ -1,7 +1,6 @@
 import ArgumentParser
 import FileImport
 import Formats
-import Foundation
 import Numbering
 import RegistryClient
 import RegistryContract
@@ -105,7 +104,7 @@ struct NumberExport: AsyncParsableCommand {
                 }
             )
             var (reader, sealed) = (CSVReader(), 0)
-            if isWorkbook || Data(page.body).range(of: Data(SealedPlaceholder.text.utf8)) != nil {
+            if isWorkbook || page.body.contains(run: Array(SealedPlaceholder.text.utf8)) {
                 reader.read(page.body) { row in
                     if row.fields.contains(SealedPlaceholder.text) { sealed += 1 }
                     if isWorkbook, workbook?.write(row.fields) == nil {

@@ -47,11 +47,6 @@ struct NumberLookUp: AsyncParsableCommand {
     @OptionGroup(title: "Output") var output: OutputOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
-    private var columns: [String] {
-        let facts = ["number", "state", "ocn", "assignee", "type", "obstacles"]
-        return facts + (since == nil ? ["detail"] : ["disconnected", "detail"])
-    }
-
     func validate() throws {
         guard numbers.isEmpty != (file == nil) else { throw ValidationError("Specify either phone numbers or --file.") }
     }
@@ -62,6 +57,7 @@ struct NumberLookUp: AsyncParsableCommand {
         try await client.run { client in
             var source: NumberFile? = if let file { try await list.open(file, for: .lookUp, client) } else { nil }
             var rest = try NumberArguments.expanded(numbers)[...]
+            let columns: [String] = API.LookUp.columns(hasDate: since != nil)
             try await RecordPrinter("number", columns: columns, output).list { body in
                 while true {
                     let texts =
@@ -69,11 +65,21 @@ struct NumberLookUp: AsyncParsableCommand {
                         ?? Array(rest.prefix(API.LookUp.maximumCount))
                     rest = rest.dropFirst(texts.count)
                     guard !texts.isEmpty else { return }
-                    let rows = try await client.v1.numbers.lookUp {
-                        $0.numbers = texts
-                        $0[text: \.since] = since
-                    }.items
                     count += texts.count
+                    let isCSV: Bool = output.format == .csv && !output.quiet
+                    let response: ClientResponse = try await client.send(
+                        client.v1.numbers.lookUp.request(()) {
+                            ($0.numbers, $0[text: \.since]) = (texts, since)
+                            if isCSV { $0.csv = true }
+                        }
+                    )
+                    guard !isCSV else {
+                        // The printer has written the header row.
+                        StandardOutput.write(Array(response.body.drop { $0 != 0x0A }.dropFirst()))
+                        known += response.page.count
+                        continue
+                    }
+                    let rows = (try client.model(response) as Model<API.LookUpReport>).items
                     known += rows.count { $0[text: \.state] != nil }
                     try body(rows.map(\.json))
                 }
