@@ -69,8 +69,8 @@ struct SnapshotTests {
         #expect(fields.count == 18)
         #expect(Array(fields[1...3]) == ["2122200001", "3125550000", "073H"])
         let rows = TableRows(Array((lines[0] + "\r").utf8), TableReader(InventoryList.vocabulary(ColumnMapping())))
-        let table = try ListTable<InventoryList>(unjudged: rows, limit: 1, mapping: ColumnMapping())
-        guard case .entry(let row)? = table.records.first.map(table.list.read) else {
+        var table = try ListReader<InventoryList>(rows, limit: .rows(1), mapping: ColumnMapping())
+        guard case .entry(let row)? = try table.next().map(table.list.read) else {
             Issue.record("it is no row of an inventory")
             return
         }

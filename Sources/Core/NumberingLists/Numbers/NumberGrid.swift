@@ -27,13 +27,13 @@ public struct NumberGrid: Sendable {
 
     /// The columns of a text's first rows, for a menu.
     package static func columns(of text: String) -> [Column] {
-        let start: [UInt8] = Array(text.utf8.prefix(CSVReader.maximumRecordLength))
-        return NumberGrid(TableRows(start, TableReader(NumberColumnList.vocabulary(ColumnMapping())))).columns
+        NumberGrid(Array(text.utf8.prefix(CSVReader.maximumRecordLength)), ColumnMapping()).columns
     }
 
-    /// If the reading is abandoned, rows are missing, and `NumberTexts.read` throws.
-    init(_ table: TableRows) {
-        var (table, rows): (TableRows, [CSVRecord]) = (table, [])
+    /// If the reading is abandoned, rows are missing, and `NumberRows` throws.
+    init(_ text: [UInt8], _ mapping: ColumnMapping) {
+        var table: TableRows = TableRows(text, TableReader(NumberColumnList.vocabulary(mapping)))
+        var rows: [CSVRecord] = []
         while let record = try? table.next() { rows.append(record) }
         header = table.reader.header ?? CSVHeader([])
         let isNumber = NumberTexts.numberTest(for: rows.lazy.flatMap(\.fields))

@@ -58,68 +58,14 @@ public enum NumberTexts {
         mapping: ColumnMapping = ColumnMapping(),
         doubt: (String) -> Void = { _ in }
     ) throws(Problem) -> [String] {
-        try read(text, limit: limit, mapping: mapping, doubt: doubt) { _ in }
-    }
-
-    /// A number in a table, and the row that it was read from.
-    struct TableRow {
-        let text: String
-        let record: CSVRecord
-        let list: NumberColumnList
-    }
-
-    /// Also calls `onRow` for each number, unless the text is a plain list.
-    static func read(
-        _ text: String,
-        limit: Int,
-        mapping: ColumnMapping,
-        doubt: (String) -> Void,
-        onRow: (TableRow) -> Void
-    ) throws(Problem) -> [String] {
-        guard !ListLength.exceeds(limit, text) else { throw .tooMany(limit: limit) }
-        let (bytes, layout) = (Array(text.utf8), TableReader(NumberColumnList.vocabulary(mapping)))
-        let rows = { TableRows(bytes, layout) }
-        var table: ListTable<NumberColumnList>? = try table(rows(), limit: limit, mapping)
-        if table == nil, case let grid = NumberGrid(rows()), grid.isTable || mapping.mapsAnything {
-            let column: NumberGrid.Column = try grid.onlyColumn(mapping)
-            if column.heading != nil { doubt("The numbers are read from the column \(column).") }
-            table = try self.table(rows(), limit: limit, mapping.choosing(column.position))
-        }
-        guard let table else { return try expand(try cells(of: text), limit: limit) }
-        var (texts, survey): ([String], ColumnSurvey?) = ([], table.list.survey)
-        for record in table.records where !Reading.isAbandoned {
-            guard let text = try table.list.text(in: record) else { continue }
-            texts.append(text)
-            // No single row stops a list.
-            try? survey?.add(record)
-            onRow(TableRow(text: text, record: record, list: table.list))
-        }
-        guard !Reading.isAbandoned else { throw .abandoned }
-        if let doubts = survey?.doubts, !doubts.isEmpty { throw .doubts(doubts) }
-        return texts
-    }
-
-    /// Returns `nil` if neither a heading nor the user says which column has the numbers.
-    private static func table(_ rows: TableRows, limit: Int, _ mapping: ColumnMapping) throws(Problem)
-        -> ListTable<NumberColumnList>?
-    {
-        do throws(ListProblem) {
-            return try ListTable<NumberColumnList>(unjudged: rows, limit: limit, mapping: mapping)
-        } catch {
-            if case .tooManyRows = error { throw .tooMany(limit: limit) }
-            if case .table(.abandoned) = error { throw .abandoned }
-            if case .table(.notText) = error { throw .notText }
-            if case .heading(let error, let line) = error, error != NumberColumnList.noColumn || mapping.choosesColumns
-            {
-                throw .invalid(error, line: line)
-            }
-            return nil
-        }
+        let (rows, reader) = try NumberRows.all(in: text, limit: limit, mapping: mapping)
+        if let sentence = reader.doubt { doubt(sentence) }
+        return rows.map(\.text)
     }
 
     /// Expands the ranges among separate entries, such as the arguments of a command or the elements of a JSON array.
     package static func expand(_ texts: [String], limit: Int) throws(Problem) -> [String] {
-        try expand(joiningRanges(texts.flatMap(wholeNumbers)).map { (nil, $0) }, limit: limit)
+        try expand(joiningRanges(texts.flatMap(wholeNumbers)).map { (nil, $0) }, limit: limit).map(\.text)
     }
 
     /// Whether the start of a sheet holds a list of numbers, as opposed to a cover page or instructions.
@@ -131,8 +77,8 @@ public enum NumberTexts {
             || (!lines.isEmpty && NumberColumnList.isList(beginning))
     }
 
-    private static func expand(_ cells: [(line: Int?, text: String)], limit: Int) throws(Problem) -> [String] {
-        var texts: [String] = []
+    private static func expand(_ cells: [Entry], limit: Int) throws(Problem) -> [Entry] {
+        var entries: [Entry] = []
         for (line, text) in cells {
             let range: NumberRange?
             do throws(NumberRange.Problem) {
@@ -143,27 +89,22 @@ public enum NumberTexts {
                 }
                 range = nil
             }
-            guard texts.count + (range?.count ?? 1) <= limit else { throw .tooMany(limit: limit) }
-            if let range { texts += range } else { texts.append(text) }
+            guard entries.count + (range?.count ?? 1) <= limit else { throw .tooMany(limit: limit) }
+            if let range { entries += range.map { (line, $0) } } else { entries.append((line, text)) }
         }
-        return texts
+        return entries
     }
 
     // MARK: - Plain lists
 
+    typealias Entry = (line: Int?, text: String)
     typealias Row = (line: Int, cells: [String], hasTab: Bool, isSpaced: Bool)
 
-    /// Returns the line of each number in a plain list.
-    static func lines(ofPlain text: String, limit: Int) throws(Problem) -> [Int] {
-        var lines: [Int] = []
-        for cell in try cells(of: text) { lines += try expand([cell], limit: limit).map { _ in cell.line ?? 0 } }
-        return lines
-    }
-
-    private static func cells(of text: String) throws(Problem) -> [(line: Int?, text: String)] {
+    /// Returns the numbers of a plain list, with their ranges expanded.
+    static func entries(ofPlain text: String, limit: Int) throws(Problem) -> [Entry] {
         let rows = rows(of: text)
         if let line = unclearLine(rows) { throw .unclearColumns(line: line) }
-        var cells: [(line: Int?, text: String)] = []
+        var cells: [Entry] = []
         for row in rows {
             guard !Reading.isAbandoned else { throw .abandoned }
             for cell in row.cells where cell.contains(where: \.isNumber) {
@@ -174,7 +115,7 @@ public enum NumberTexts {
                 }
             }
         }
-        return cells
+        return try expand(cells, limit: limit)
     }
 
     static func rows(of text: String) -> [Row] {

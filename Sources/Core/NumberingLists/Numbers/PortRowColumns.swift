@@ -93,7 +93,7 @@ struct PortRowColumns {
     }
 
     /// Returns the numbers of each different row, in the list's order.
-    func rows(in table: [NumberTexts.TableRow]) throws(NumberTexts.Problem) -> [RoutedNumbers.Row] {
+    func rows(in table: [NumberRows.Row]) throws(NumberTexts.Problem) -> [RoutedNumbers.Row] {
         var (rows, positions): ([RoutedNumbers.Row], [PortRow: Int]) = ([], [:])
         for entry in table {
             let row: PortRow
@@ -113,7 +113,7 @@ struct PortRowColumns {
         return rows
     }
 
-    private func read(_ entry: NumberTexts.TableRow) throws(FieldError) -> PortRow {
+    private func read(_ entry: NumberRows.Row) throws(FieldError) -> PortRow {
         var texts: [Column: String] = [:]
         for column in Column.allCases {
             guard let place = columns[column], let text = cell(place, entry.record) else { continue }

@@ -29,27 +29,21 @@ public struct RoutedNumbers: Sendable {
 
     /// Reads any list that `NumberTexts.read` does. The mapping can also name the routing's fields.
     package init(_ text: String, limit: Int, mapping: ColumnMapping = ColumnMapping()) throws(NumberTexts.Problem) {
-        var rows: [NumberTexts.TableRow] = []
-        var sentence: String?
-        let forNumbers = mapping.keeping(NumberColumns.targets)
-        texts = try NumberTexts.read(text, limit: limit, mapping: forNumbers, doubt: { sentence = $0 }) {
-            rows.append($0)
-        }
-        doubt = sentence
-        lines = rows.count == texts.count ? rows.map(\.record.line) : try NumberTexts.lines(ofPlain: text, limit: limit)
-        guard let first = rows.first else {
+        var (rows, reader) = try NumberRows.all(in: text, limit: limit, mapping: mapping.keeping(NumberColumns.targets))
+        (texts, lines, doubt) = (rows.map(\.text), rows.map(\.record.line), reader.doubt)
+        guard let list = reader.table?.list, !rows.isEmpty else {
             if !texts.isEmpty { try Self.checkPlainList(text) }
             (groups, unusedColumns) = ([], [])
             return
         }
         var columns: RoutingColumns
         do throws(FieldError) {
-            columns = try RoutingColumns(first.list, mapping)
+            columns = try RoutingColumns(list, mapping)
         } catch {
             throw .invalid(error, line: nil)
         }
         // A malformed row is reported as an invalid number, and its cells may be in the wrong columns.
-        rows.removeAll { $0.record.problem != nil || !$0.list.places.fits($0.record) }
+        rows.removeAll { $0.record.problem != nil || !list.places.fits($0.record) }
         groups = columns.fields.isEmpty ? [] : try Self.groups(of: rows, columns)
         let accounts: PortRowColumns?
         do throws(FieldError) {
@@ -61,7 +55,7 @@ public struct RoutedNumbers: Sendable {
         if let accounts { portRows = try accounts.rows(in: rows) }
     }
 
-    private static func groups(of rows: [NumberTexts.TableRow], _ columns: RoutingColumns) throws(NumberTexts.Problem)
+    private static func groups(of rows: [NumberRows.Row], _ columns: RoutingColumns) throws(NumberTexts.Problem)
         -> [Group]
     {
         var groups: [Group] = []
@@ -175,7 +169,7 @@ struct RoutingColumns {
         }
     }
 
-    func unused(in rows: [NumberTexts.TableRow]) -> [String] {
+    func unused(in rows: [NumberRows.Row]) -> [String] {
         places.unmapped.filter { place in
             !numberPlaces.contains(place) && rows.contains { !places.wordIfPresent(place, $0.record).isEmpty }
         }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Foundation
 import Numbering
 import NumberingLists
 import RegistryClient
@@ -24,17 +25,21 @@ struct ClusterPlans {
 
     /// Reads a file as one from the home country. Without a node, a fault in the file is still reported first.
     static func reading<List>(
+        for use: TableUse,
         with given: ColumnMapping,
         _ client: RegistryClient,
         _ read: (ColumnMapping) throws -> List
     ) async throws -> List {
+        var mapping: ColumnMapping = given
+        (mapping.listUse, mapping.now) = (
+            use, Timestamp(millisecondsSinceEpoch: .init(Date().timeIntervalSince1970 * 1_000))
+        )
         let known: ClusterPlans
         // A list that leads to a write must not be read under an old plan.
-        do { known = try await ClusterPlans(client, fromAnyCopy: given.listUse == .lookUp) } catch {
-            _ = try read(given)
+        do { known = try await ClusterPlans(client, fromAnyCopy: use == .lookUp) } catch {
+            _ = try read(mapping)
             throw error
         }
-        var mapping: ColumnMapping = given
         (mapping.plan, mapping.otherPlans) = (known.home, known.plans)
         return try read(mapping)
     }

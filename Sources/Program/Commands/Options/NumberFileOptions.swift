@@ -23,9 +23,7 @@ struct NumberFileOptions: ParsableArguments, Sendable {
 
     /// Opens a list, unless a column has to be chosen or ignored first.
     func open(_ path: String, for use: TableUse = .order, _ client: RegistryClient) async throws -> NumberFile {
-        var given: ColumnMapping = try mapping()
-        given.listUse = use
-        return try await ClusterPlans.reading(with: given, client) { mapping in
+        try await ClusterPlans.reading(for: use, with: mapping(), client) { mapping in
             try NumberFile(path: path, mapping: mapping) { Terminal.complain("\(path): \($0)") }
         }
     }

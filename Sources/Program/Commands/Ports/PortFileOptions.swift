@@ -30,20 +30,18 @@ struct PortFileOptions: ParsableArguments, Sendable {
             list: RoutedNumbers, routing: [Model<API.NumberRoutingDraft>]?
         )
     {
-        var given: ColumnMapping = try mapping()
-        (given.listUse, given.now) = (use, .local)
-        let list: RoutedNumbers = try await ClusterPlans.reading(with: given, client) { mapping in
+        let list: RoutedNumbers = try await ClusterPlans.reading(for: use, with: mapping(), client) { mapping in
             let list: RoutedNumbers
             do throws(NumberTexts.Problem) {
                 list = try RoutedNumbers(text, limit: PortRecord.maximumCount, mapping: mapping)
             } catch {
                 if case .tooMany = error { throw PortPrinter.tooManyNumbers }
-                throw NumberFile.problem(error, at: path, advice: Self.advice)
+                throw FileProblem(error, path: path, advice: Self.advice)
             }
             guard !list.texts.isEmpty else { throw PortPrinter.noNumbers }
             return list
         }
-        if let doubt = list.doubt { Terminal.complain("\(path): \(doubt) \(NumberFile.columnAdvice)") }
+        if let doubt = list.doubt { Terminal.complain("\(path): \(doubt) \(FileProblem.columnAdvice)") }
         if let values = list.groups.first?.values {
             let names = PortRouting.Changes.fields.filter(values.keys.contains).map(\.name).joined(separator: ", ")
             Terminal.say("\(path): each row sets its own \(names). To skip a column, use --column NAME=ignore.")

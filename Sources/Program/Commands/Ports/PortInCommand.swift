@@ -166,7 +166,7 @@ struct PortInCommand: AsyncParsableCommand {
             )
             let pins: [PINText?]
             do throws(NumberTexts.Problem) { pins = try listed.pins(of: list) } catch {
-                throw NumberFile.problem(error, at: path, advice: "To ignore a column, use --column NAME=ignore.")
+                throw FileProblem(error, path: path, advice: "To ignore a column, use --column NAME=ignore.")
             }
             (body.numbers, body.numberRouting) = (list.texts, routing)
             if !list.portRows.isEmpty { body.numberDetails = list.portRows.map(Self.model) }

@@ -1,100 +1,67 @@
 import Formats
-import Numbering
 import NumberingLists
 import Workbooks
 
-/// The unparsed phone numbers in a file, which is either a table of any length or a plain list. Ranges are
-/// expanded.
+/// The unparsed phone numbers in a file, which may be a workbook, or compressed with gzip or zip. Ranges are expanded.
 package struct NumberFile {
+    private static let tableLimit: Int = 1 << 30
     /// The maximum size of a plain list in bytes, enough for a few million numbers.
-    package static let listLimit = 64 << 20
+    private static let listLimit: Int = 64 << 20
+    /// The maximum count of numbers in all the ranges of a file.
+    private static let rangeLimit: Int = 10_000_000
 
-    package static let columnAdvice =
-        "To choose a column, use --column NAME=number, with its heading or its position. To ignore one, use --column NAME=ignore."
-
-    private enum Source {
-        case table(TableFile)
-        case list(ArraySlice<String>)
-    }
-
-    private var source: Source
+    private let path: String
+    private var rows: NumberRows
 
     /// Opens a file. `doubt` is called with a sentence if the numbers are under an unknown heading.
     package init(path: String, mapping: ColumnMapping = ColumnMapping(), doubt: (String) -> Void = { _ in })
         throws(FileProblem)
     {
-        func advise(_ sentence: String) { doubt(sentence + " " + Self.columnAdvice) }
-        if let table = try Self.table(at: path, mapping: mapping) {
-            var survey: ColumnSurvey? = table.list.survey
-            // The last row can raise a doubt or have an invalid byte, so the file is read twice.
-            do { while let record = try table.next() { try survey?.add(record) } } catch {
-                throw FileProblem(error, path: path)
+        self.path = path
+        do {
+            rows = try NumberRows(limit: .numbersInRanges(Self.rangeLimit), mapping: mapping) { reader in
+                let knows: (String) -> Bool = NumberColumnList.knownHeadings(mapping)
+                return TableRows(
+                    reader,
+                    source: try Self.open(path, Self.tableLimit, mapping.encoding, knows).readIntact
+                )
+            } whole: {
+                try Self.text(at: path, encoding: mapping.encoding)
             }
-            if let doubts = survey?.doubts, !doubts.isEmpty { throw Self.problem(.doubts(doubts), at: path) }
-            source = .table(try TableFile(path: path, mapping: mapping))
-            return
-        }
-        let text: String = try Self.text(at: path, encoding: mapping.encoding)
-        let limit: Int = TableFile.rangeLimit
-        do throws(NumberTexts.Problem) {
-            source = .list(try NumberTexts.read(text, limit: limit, mapping: mapping, doubt: advise)[...])
-        } catch {
-            throw Self.problem(error, at: path)
-        }
-    }
-
-    /// Returns `nil` if neither a heading nor the user says which column has the numbers.
-    private static func table(at path: String, mapping: ColumnMapping) throws(FileProblem) -> TableFile? {
-        do {
-            return try TableFile(path: path, mapping: mapping)
-        } catch {
-            if error.isAboutEncoding { throw error }
-            return nil
-        }
-    }
-
-    /// Returns a whole list as text. The file may be a workbook, or compressed.
-    package static func text(at path: String, encoding: String?) throws(FileProblem) -> String {
-        let file = try FileSource(path: path)
-        do {
-            let contents = try TableContents(
-                file,
-                sizeLimit: listLimit,
-                sheet: file.sheet,
-                encoding: encoding,
-                knows: NumberList.knownHeadings(ColumnMapping()),
-                isList: NumberTexts.isList
-            )
-            try contents.refuseAmbiguity()
-            return try contents.readList()
+            if let sentence = rows.doubt { doubt(sentence + " " + FileProblem.columnAdvice) }
+            try rows.checkAhead()
         } catch {
             throw FileProblem(error, path: path)
         }
     }
 
-    /// Describes a problem with a list. `advice` is added if choosing a column may solve it.
-    package static func problem(_ problem: NumberTexts.Problem, at path: String, advice: String = columnAdvice)
-        -> FileProblem
-    {
-        FileProblem("\(path): \(problem)" + (problem.isAboutColumns ? ". " + advice : ""))
-    }
-
     /// Returns up to `count` more entries, or an empty array at the end.
     package mutating func next(atMost count: Int) throws -> [String] {
-        switch source {
-        case .list(let rest):
-            source = .list(rest.dropFirst(count))
-            return Array(rest.prefix(count))
-        case .table(let table):
-            var texts: [String] = []
-            while texts.count < count, let record = try table.next() {
-                do {
-                    if let text = try table.list.text(in: record) { texts.append(text) }
-                } catch {
-                    throw FileProblem(error, path: table.path)
-                }
-            }
-            return texts
+        do { return try rows.next(atMost: count).map(\.text) } catch { throw FileProblem(error, path: path) }
+    }
+
+    /// Returns a whole list as text.
+    package static func text(at path: String, encoding: String?) throws(FileProblem) -> String {
+        do {
+            return try open(path, listLimit, encoding, NumberList.knownHeadings(ColumnMapping())).readList()
+        } catch {
+            throw FileProblem(error, path: path)
         }
+    }
+
+    private static func open(_ path: String, _ sizeLimit: Int, _ encoding: String?, _ knows: (String) -> Bool) throws
+        -> TableContents<FileSource>
+    {
+        let file = try FileSource(path: path)
+        let contents = try TableContents(
+            file,
+            sizeLimit: sizeLimit,
+            sheet: file.sheet,
+            encoding: encoding,
+            knows: knows,
+            isList: NumberTexts.isList
+        )
+        try contents.refuseAmbiguity()
+        return contents
     }
 }
