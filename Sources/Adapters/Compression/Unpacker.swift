@@ -3,17 +3,6 @@
 /// Content that exceeds the size limit is rejected. If an archive declares a size above the limit, it is rejected
 /// before any data is decompressed.
 public final class Unpacker<Source: ByteSource> {
-    /// Whether and how the content ended.
-    public enum End: Hashable, Sendable {
-        /// The end has not been reached.
-        case open
-        case complete
-        /// The compressed data ends prematurely.
-        case truncated
-        /// The compressed data is corrupt at the current position.
-        case damaged
-    }
-
     private enum Packing {
         case none
         case gzip(Inflater)
@@ -22,13 +11,14 @@ public final class Unpacker<Source: ByteSource> {
 
     private static var pieceSize: Int { 262_144 }
 
-    public private(set) var end = End.open
-    /// The current offset in the source. Compare this offset with the source's size to report progress.
-    public private(set) var position: Int = 0
+    /// Whether `read` has returned all of the content.
+    package private(set) var isFinished: Bool = false
 
     private let source: Source
     private let packing: Packing
     private let sizeLimit: Int
+    /// How much of the source has been read.
+    private var position: Int = 0
     private var unpackedSize = 0
 
     /// Creates a reader. `sizeLimit` is the maximum decompressed size in bytes. A zip archive must contain exactly one
@@ -58,24 +48,21 @@ public final class Unpacker<Source: ByteSource> {
         self.sizeLimit = sizeLimit
     }
 
-    /// Returns the next bytes of content, or `nil` at the end. After a `nil` result, the `end` property says how the
-    /// content ended.
+    /// Returns the next bytes of content, or `nil` at the end. Data that is truncated or corrupt is an error.
     public func read() throws -> [UInt8]? {
-        guard end == .open else { return nil }
+        guard !isFinished else { return nil }
         let output: [UInt8]
         switch packing {
         case .none: output = try readOn(Self.pieceSize)
         case .gzip(let inflater): output = try inflate(inflater)
         case .zip(let content):
-            let piece: [UInt8]? = try content.read(Self.pieceSize)
-            if piece == nil { end = .damaged }
-            (output, position) = (piece ?? [], max(position, content.position))
+            output = try content.read(Self.pieceSize)
+            position = max(position, content.position)
         }
         unpackedSize += output.count
         try UnpackingProblem.check(unpackedSize, from: position, limit: sizeLimit)
-        guard output.isEmpty else { return output }
-        if end == .open { end = .complete }
-        return nil
+        isFinished = output.isEmpty
+        return isFinished ? nil : output
     }
 
     private func readOn(_ count: Int) throws -> [UInt8] {
@@ -84,19 +71,16 @@ public final class Unpacker<Source: ByteSource> {
         return bytes
     }
 
-    /// Decompresses the input in small chunks, because each chunk can expand to many times its size and progress is
-    /// measured by the input position.
+    /// Decompresses the input in small chunks, because each chunk can expand to many times its size and the ratio
+    /// is measured by the input position.
     private func inflate(_ inflater: Inflater) throws -> [UInt8] {
         while true {
             let output = inflater.inflate()
             if !output.isEmpty { return output }
-            guard inflater.state != .damaged else {
-                end = .damaged
-                return []
-            }
+            guard inflater.state != .damaged else { throw UnpackingProblem.damagedArchive }
             let input = try readOn(16_384)
             guard !input.isEmpty else {
-                if inflater.state == .insideMember { end = .truncated }
+                guard inflater.state == .betweenMembers else { throw UnpackingProblem.damagedArchive }
                 return []
             }
             inflater.supply(input)
@@ -106,19 +90,10 @@ public final class Unpacker<Source: ByteSource> {
 
 extension Unpacker where Source == [UInt8] {
     /// Returns the entire content of in-memory data.
-    ///
-    /// - Throws: `UnpackingProblem`, including for truncated or corrupt data.
-    public static func contents(of bytes: [UInt8], sizeLimit: Int) throws(UnpackingProblem) -> [UInt8] {
-        do {
-            let unpacker = try Unpacker(bytes, sizeLimit: sizeLimit)
-            var contents: [UInt8] = []
-            while let piece = try unpacker.read() { contents += piece }
-            guard unpacker.end == .complete else { throw UnpackingProblem.damagedArchive }
-            return contents
-        } catch let problem as UnpackingProblem {
-            throw problem
-        } catch {
-            preconditionFailure("reading from memory can't fail: \(error)")
-        }
+    package static func contents(of bytes: [UInt8], sizeLimit: Int) throws -> [UInt8] {
+        let unpacker = try Unpacker(bytes, sizeLimit: sizeLimit)
+        var contents: [UInt8] = []
+        while let piece = try unpacker.read() { contents += piece }
+        return contents
     }
 }

@@ -80,15 +80,16 @@ package final class ZipReader {
         /// The offset up to which the archive has been read.
         var position: Int { reader.input.position }
 
-        /// Returns up to `count` more bytes, none at the end, or `nil` if the data is corrupt.
-        func read(_ count: Int) throws -> [UInt8]? {
+        /// Returns up to `count` more bytes, or none at the end.
+        func read(_ count: Int) throws -> [UInt8] {
             var result: Int64 = 0
             let bytes = [UInt8](unsafeUninitializedCapacity: count) { buffer, initialized in
                 result = zip_fread(handle, buffer.baseAddress, UInt64(count))
                 initialized = max(Int(result), 0)
             }
             if let failure = reader.input.failure { throw failure }
-            return result < 0 ? nil : bytes
+            guard result >= 0 else { throw UnpackingProblem.damagedArchive }
+            return bytes
         }
     }
 }

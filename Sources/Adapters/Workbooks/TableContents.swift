@@ -24,24 +24,18 @@ public final class TableContents<Source: ByteSource> {
     ///   - source: The file's bytes.
     ///   - sizeLimit: The maximum size of the text, in bytes.
     ///   - sheet: The name of the sheet to read, if the file is a workbook.
+    ///   - encoding: The name of a text file's encoding. A workbook declares its own.
+    ///   - knows: Whether the list has a use for a heading, which decides how a header of two rows is joined.
     ///   - isList: Whether the first rows of a sheet look like the wanted list. It chooses a sheet if none is named.
     /// - Throws: `WorkbookProblem`, `UnpackingProblem`, or an error of the source.
-    public convenience init(_ source: Source, sizeLimit: Int, sheet: String? = nil, isList: ([UInt8]) -> Bool) throws {
-        try self.init(source, sizeLimit: sizeLimit, sheet: sheet, knows: { _ in false }, isList: isList)
-    }
-
-    /// `knows` says whether the list has a use for a heading, which decides how a header of two rows is joined.
-    /// `encoding` names that of a text file. A workbook declares its own.
     package init(
         _ source: Source,
         sizeLimit: Int,
-        sheet: String?,
+        sheet: String? = nil,
         encoding: String? = nil,
-        knows: (String) -> Bool,
+        knows: (String) -> Bool = { _ in false },
         isList: ([UInt8]) -> Bool
-    )
-        throws
-    {
+    ) throws {
         if let workbook = try Self.workbook(source, sizeLimit: sizeLimit) {
             let opened = try workbook.open(workbook.sheet(named: sheet, isList: isList), knows: knows)
             (reader, marks) = (.sheet(opened.stream), opened.marks)
@@ -56,31 +50,24 @@ public final class TableContents<Source: ByteSource> {
         if let problem = marks.problem { throw problem }
     }
 
-    /// Returns the next bytes of text, or `nil` at the end. After that, `end` says how the text ended.
+    /// Returns the next bytes of text, or `nil` at the end.
     ///
-    /// - Throws: `TextProblem` at the first byte that is not valid in the file's encoding.
+    /// - Throws: `TextProblem` at the first byte that is not valid in the file's encoding, and `UnpackingProblem` for a file
+    ///   that is truncated or corrupt.
     public func read() throws -> [UInt8]? {
         switch reader {
         case .text(let unpacker, let decoder):
-            guard unpacker.end == .open else { return nil }
-            let bytes: [UInt8] = try unpacker.read() ?? []
-            // If an archive breaks off inside a character, the encoding is not to blame.
-            return try decoder.decode(bytes, isLast: unpacker.end == .complete)
+            guard !unpacker.isFinished else { return nil }
+            let bytes: [UInt8]? = try unpacker.read()
+            return try decoder.decode(bytes ?? [], isLast: bytes == nil)
         case .sheet(let stream): return try stream.read()
         }
     }
 
-    /// Like `read`, but a file that is truncated or corrupt is an error.
-    package func readIntact() throws -> [UInt8]? {
-        let piece: [UInt8]? = try read()
-        guard piece != nil || end == .complete else { throw UnpackingProblem.damagedArchive }
-        return piece
-    }
-
-    /// Returns all the remaining text. A file that is truncated or corrupt is an error.
+    /// Returns all the remaining text.
     public func readAll() throws -> [UInt8] {
         var contents: [UInt8] = []
-        while let piece = try readIntact() {
+        while let piece = try read() {
             guard !Reading.isAbandoned else { throw CancellationError() }
             contents += piece
         }
@@ -92,11 +79,6 @@ public final class TableContents<Source: ByteSource> {
         let text: [UInt8] = try readAll()
         guard !text.contains(0) else { throw TableProblem.notText }
         return String(decoding: text, as: UTF8.self)
-    }
-
-    /// How the text ended. For a workbook, `read` throws an error instead of ending early.
-    public var end: Unpacker<Source>.End {
-        if case .text(let unpacker, _) = reader { unpacker.end } else { .complete }
     }
 
     private static func workbook(_ source: Source, sizeLimit: Int) throws -> (any Workbook)? {

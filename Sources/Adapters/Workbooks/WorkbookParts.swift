@@ -51,9 +51,9 @@ final class WorkbookParts<Source: ByteSource> {
         /// Parses the next piece. Returns `false` at the end of the part.
         func advance() throws -> Bool {
             guard !Reading.isAbandoned else { throw CancellationError() }
-            guard unpacker.end == .open else { return false }
-            let bytes = try unpacker.read()
-            guard bytes != nil || unpacker.end == .complete else { throw WorkbookProblem.damaged }
+            guard !unpacker.isFinished else { return false }
+            let bytes: [UInt8]?
+            do { bytes = try unpacker.read() } catch UnpackingProblem.damagedArchive { throw WorkbookProblem.damaged }
             let before = reader.elementCount
             try reader.read(bytes)
             try budget.spend(bytes: bytes?.count ?? 0, elements: reader.elementCount - before)

@@ -5,14 +5,8 @@ import Testing
 struct UnpackerTests {
     private static let text = Array((0..<50_000).map { "212,\($0),\($0 % 10)\n" }.joined().utf8)
 
-    private static func unpack(
-        _ bytes: [UInt8],
-        limit: Int = 1 << 30
-    ) throws -> (contents: [UInt8], end: Unpacker<[UInt8]>.End) {
-        let unpacker = try Unpacker(bytes, sizeLimit: limit)
-        var contents: [UInt8] = []
-        while let piece = try unpacker.read() { contents += piece }
-        return (contents, unpacker.end)
+    private static func unpack(_ bytes: [UInt8], limit: Int = 1 << 30) throws -> [UInt8] {
+        try Unpacker.contents(of: bytes, sizeLimit: limit)
     }
 
     private static func gzip(_ bytes: [UInt8]) throws -> [UInt8] { try #require(Gzip.compress(bytes)) }
@@ -20,9 +14,7 @@ struct UnpackerTests {
     @Test("Uncompressed data is returned unchanged, even when empty")
     func plain() throws {
         for bytes in [[], [0x50], Self.text] {
-            let unpacked = try Self.unpack(bytes)
-            #expect(unpacked.contents == bytes)
-            #expect(unpacked.end == .complete)
+            #expect(try Self.unpack(bytes) == bytes)
         }
     }
 
@@ -31,9 +23,7 @@ struct UnpackerTests {
         let half = Self.text.count / 2
         let parts = try Self.gzip(Array(Self.text[..<half])) + Self.gzip(Array(Self.text[half...])) + [0, 0]
         for bytes in [try Self.gzip(Self.text), parts] {
-            let unpacked = try Self.unpack(bytes)
-            #expect(unpacked.contents == Self.text)
-            #expect(unpacked.end == .complete)
+            #expect(try Self.unpack(bytes) == Self.text)
         }
     }
 
@@ -45,25 +35,23 @@ struct UnpackerTests {
                 .init(name: "lists/codes.txt", contents: Self.text, method: method),
                 .init(name: "__MACOSX/lists/._codes.txt", contents: [1, 2, 3], method: 0),
             ])
-            let unpacked = try Self.unpack(archive.bytes)
-            #expect(unpacked.contents == Self.text)
-            #expect(unpacked.end == .complete)
+            #expect(try Self.unpack(archive.bytes) == Self.text)
         }
     }
 
     @Test("Truncated and corrupt data is reported")
     func damage() throws {
         let gzip = try Self.gzip(Self.text)
-        #expect(try Self.unpack(Array(gzip.dropLast())).end == .truncated)
-        #expect(try Self.unpack(Array(gzip[..<(gzip.count / 2)])).end == .truncated)
+        #expect(throws: UnpackingProblem.damagedArchive) { _ = try Self.unpack(Array(gzip.dropLast())) }
+        #expect(throws: UnpackingProblem.damagedArchive) { _ = try Self.unpack(Array(gzip[..<(gzip.count / 2)])) }
         var damaged = gzip
         for index in (gzip.count / 2)..<(gzip.count / 2 + 40) { damaged[index] = 0xFF }
-        #expect(try Self.unpack(damaged).end == .damaged)
+        #expect(throws: UnpackingProblem.damagedArchive) { _ = try Self.unpack(damaged) }
         let archive = ZipArchive(files: [.init(name: "a", contents: Self.text)]).bytes
         #expect(throws: UnpackingProblem.damagedArchive) { _ = try Self.unpack(Array(archive.dropLast(30))) }
         var changed = ZipArchive(files: [.init(name: "a", contents: Self.text, method: 0)]).bytes
         changed[100] ^= 1
-        #expect(try Self.unpack(changed).end == .damaged)
+        #expect(throws: UnpackingProblem.damagedArchive) { _ = try Self.unpack(changed) }
     }
 
     @Test("An archive that is not a single readable table is rejected")
@@ -99,7 +87,7 @@ struct UnpackerTests {
             ZipArchive.File(name: String(repeating: "a", count: 900) + "\($0)/", contents: [])
         }
         let table = ZipArchive.File(name: "a", contents: Self.text)
-        #expect(try Self.unpack(ZipArchive(files: folders.prefix(1_000) + [table]).bytes).contents == Self.text)
+        #expect(try Self.unpack(ZipArchive(files: folders.prefix(1_000) + [table]).bytes) == Self.text)
         #expect(throws: UnpackingProblem.directoryTooLarge(limit: 1 << 20)) {
             _ = try Self.unpack(ZipArchive(files: folders + [table]).bytes)
         }

@@ -48,7 +48,7 @@ struct ImportTable<List: NumberingList>: Sendable {
         func unpack(upTo size: Int) throws -> Bool {
             while text.size < size {
                 guard !Reading.isAbandoned else { throw CancellationError() }
-                guard let piece = try contents.readIntact() else { return false }
+                guard let piece = try contents.read() else { return false }
                 try text.append(piece)
             }
             return true

@@ -23,7 +23,7 @@ package struct NumberFile {
                 let knows: (String) -> Bool = NumberColumnList.knownHeadings(mapping)
                 return TableRows(
                     reader,
-                    source: try Self.open(path, Self.tableLimit, mapping.encoding, knows).readIntact
+                    source: try Self.open(path, Self.tableLimit, mapping.encoding, knows).read
                 )
             } whole: {
                 try Self.text(at: path, encoding: mapping.encoding)
