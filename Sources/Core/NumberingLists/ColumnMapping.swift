@@ -151,8 +151,7 @@ extension MappableList {
 
     /// The field that a heading names, regardless of the other columns.
     static func field(of heading: String) -> String? {
-        (try? Self(CSVHeader([heading])))?.targets[0] ?? (try? Self(CSVHeader([heading, "number"])))?.targets[0]
+        let field = { (headings: [String]) in (try? Self(CSVHeader(headings), mapping: ColumnMapping()))?.targets[0] }
+        return field([heading]) ?? field([heading, "number"])
     }
-
-    package init(_ header: CSVHeader) throws(FieldError) { try self.init(header, mapping: ColumnMapping()) }
 }

@@ -1,6 +1,8 @@
 import Numbering
 
 extension CompanyType {
+    static let listedRule: String = "must be a NANPA company type, such as CLEC"
+
     /// Parses a company type as lists spell it, such as `CLEC`, `Wireless` or `LRESELLER`.
     init?(listed text: String) {
         guard !text.isEmpty else { return nil }

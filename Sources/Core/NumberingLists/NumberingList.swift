@@ -22,11 +22,9 @@ package protocol NumberingList: Sendable {
     /// Whether the given field values look like a data row of a table that has no header.
     static func isRowWithoutHeading(_ fields: [String]) -> Bool
 
-    /// Locates the list's columns in a header row.
+    /// Locates the list's columns in a header row, as the user mapped them.
     ///
     /// - Throws: A `FieldError` if a required column is missing or a column is ambiguous.
-    init(_ header: CSVHeader) throws(FieldError)
-    /// Locates the columns as the user mapped them. Only a `MappableList` takes the mapping into account.
     init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError)
 
     /// Returns the columns that a `TableReader` should expect.
@@ -80,8 +78,6 @@ extension NumberingList {
     public var unusedColumns: [String] { places.unused }
     package var survey: ColumnSurvey? { nil }
     public var numberColumns: NumberColumns? { nil }
-
-    package init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) { try self.init(header) }
 
     package mutating func learn(from records: [CSVRecord]) {}
 
@@ -149,7 +145,6 @@ extension NumberingList {
         return (try? Self(header, mapping: ColumnGuess(header, records, mapping, for: Self.self).mapping)) != nil
     }
 
-    // This method runs for every row of every list, so it is inlinable to let other modules specialize it.
     package func read(_ record: CSVRecord) -> ListRow<Entry> {
         if let problem = record.problem, problem != .quoteInsideField || !Self.allowsBareQuotes {
             return .malformed(problem.description)

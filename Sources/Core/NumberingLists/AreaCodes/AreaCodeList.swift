@@ -37,6 +37,9 @@ public struct AreaCodeList: NumberingList {
     /// area codes are in the overlay complex column.
     private static let flagNames: Set<String> = ["overlay"]
 
+    private static let statuses: [String: AreaCodeStatus] = [
+        "open": .open, "active": .open, "in service": .open, "closed": .closed, "closing": .closed, "inactive": .closed,
+    ]
     private static let targets = [
         "npa", "in_service", "status", "kind", "place", "country", "latitude", "longitude", "time_zone", "overlay",
     ]
@@ -55,14 +58,9 @@ public struct AreaCodeList: NumberingList {
     private let timeZone: Int?
     private let overlay: Int?
 
-    package init(_ header: CSVHeader) throws(FieldError) { try self.init(header, mapping: ColumnMapping()) }
-
     package init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
         var places = try ColumnPlaces(header, mapping: mapping, targets: Self.targets)
-        guard let code = try places.take(Self.codeNames) else {
-            throw FieldError(field: "npa", value: "", rule: "is missing: the header row must include this column")
-        }
-        self.code = code
+        code = try places.require(Self.codeNames, as: "npa")
         service = try places.take(Self.serviceNames)
         status = service == nil ? try places.take(Self.statusNames) : nil
         kind = try places.take(Self.kindNames)
@@ -109,13 +107,8 @@ public struct AreaCodeList: NumberingList {
     }
 
     private func status(_ record: CSVRecord) throws(FieldError) -> AreaCodeStatus? {
-        guard let status else { return service == nil ? nil : .open }
-        switch places.word(status, record).lowercased() {
-        case "": return nil
-        case "open", "active", "in service": return .open
-        case "closed", "closing", "inactive": return .closed
-        default: throw places.problem(status, record, "must be open or closed")
-        }
+        guard status != nil else { return service == nil ? nil : .open }
+        return try places.value(status, record, "must be open or closed") { Self.statuses[$0.lowercased()] }
     }
 
     private func kind(_ record: CSVRecord) throws(FieldError) -> AreaCodeKind? {
@@ -143,11 +136,8 @@ public struct AreaCodeList: NumberingList {
 
     /// Parses a coordinate in decimal degrees and returns it in microdegrees, or `nil` if the cell is empty.
     private func degrees(_ place: Int, _ record: CSVRecord, limit: Double) throws(FieldError) -> Int32? {
-        let text = places.word(place, record)
-        guard !text.isEmpty else { return nil }
-        guard let degrees = Double(text), abs(degrees) <= limit else {
-            throw places.problem(place, record, "must be in decimal degrees")
+        try places.value(place, record, "must be in decimal degrees") { text in
+            Double(text).flatMap { abs($0) <= limit ? Int32(($0 * 1e6).rounded()) : nil }
         }
-        return Int32((degrees * 1e6).rounded())
     }
 }

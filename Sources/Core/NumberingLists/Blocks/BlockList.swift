@@ -78,8 +78,6 @@ public struct BlockList: NumberingList {
     private let rateCenter: Int?
     private let state: Int?
 
-    package init(_ header: CSVHeader) throws(FieldError) { try self.init(header, mapping: ColumnMapping()) }
-
     package init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
         var places = try ColumnPlaces(header, mapping: mapping, targets: Self.targets)
         areaCode = try places.take(Self.areaCodeNames)
@@ -91,15 +89,8 @@ public struct BlockList: NumberingList {
                 "is missing: the header row must include npa and nxx, or npa-nxx. " + Self.countryAdvice
             throw FieldError(field: "npa", value: "", rule: rule)
         }
-        guard let ocn = try places.take(Self.ocnNames) else {
-            throw FieldError(
-                field: "ocn",
-                value: "",
-                rule: "is missing: the header row must include this column"
-                    + (officeCode == nil && code == nil ? ". " + Self.countryAdvice : "")
-            )
-        }
-        self.ocn = ocn
+        let advice: String = officeCode == nil && code == nil ? ". " + Self.countryAdvice : ""
+        ocn = try places.require(Self.ocnNames, as: "ocn", advice: advice)
         companyType = try places.take(Self.companyTypeNames)
         status = try places.take(Self.statusNames)
         guard code != nil || block != nil || (areaCode != nil && officeCode != nil) else {
@@ -160,11 +151,7 @@ public struct BlockList: NumberingList {
         }
         // Skip a placeholder OCN. A CO code that several carriers share has a separate row for each block.
         guard !Self.nobody.contains(holder) else { return nil }
-        let type = places.word(companyType, record)
-        let companyType = CompanyType(listed: type)
-        if !type.isEmpty, companyType == nil, let place = self.companyType {
-            throw places.problem(place, record, "must be a NANPA company type, such as CLEC")
-        }
+        let companyType = try places.value(companyType, record, CompanyType.listedRule, CompanyType.init(listed:))
         return Entry(
             prefix: try prefix(record),
             ocn: holder,

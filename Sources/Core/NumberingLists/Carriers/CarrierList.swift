@@ -26,6 +26,7 @@ public struct CarrierList: NumberingList {
     private static let statusNames: Set<String> = ["status"]
     private static let routingNames: Set<String> = ["routingnumber", "lrn", "locationroutingnumber"]
 
+    private static let statuses: [String: Bool] = ["active": true, "inactive": false, "closing": false]
     private static let targets = ["ocn", "company", "state", "company_type", "status", "routing_number"]
 
     public let places: ColumnPlaces
@@ -36,20 +37,12 @@ public struct CarrierList: NumberingList {
     private let status: Int?
     private let routingNumber: Int?
 
-    package init(_ header: CSVHeader) throws(FieldError) { try self.init(header, mapping: ColumnMapping()) }
-
     package init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
         var places = try ColumnPlaces(header, mapping: mapping, targets: Self.targets)
-        guard let ocn = try places.take(Self.ocnNames) else {
-            throw FieldError(field: "ocn", value: "", rule: "is missing: the header row must include this column")
-        }
-        guard let company = try places.take(Self.companyNames) else {
-            throw FieldError(field: "company", value: "", rule: "is missing: the header row must include this column")
-        }
+        ocn = try places.require(Self.ocnNames, as: "ocn")
+        company = try places.require(Self.companyNames, as: "company")
         // In a list of CO codes, the state, status and LRN describe the code rather than its holder.
         let isOfCodes = places.unused.contains { ["npa", "nxx", "npanxx"].contains(ColumnPlaces.plainName($0)) }
-        self.ocn = ocn
-        self.company = company
         state = isOfCodes ? nil : try places.take(Self.stateNames)
         type = try places.take(Self.typeNames)
         status = isOfCodes ? nil : try places.take(Self.statusNames)
@@ -68,28 +61,13 @@ public struct CarrierList: NumberingList {
         let company = places.text(self.company, record)
         guard !company.isEmpty else { throw places.problem(self.company, record, "must contain the company name") }
         let state = places.word(self.state, record).uppercased()
-        let type = places.word(self.type, record)
-        let companyType = CompanyType(listed: type)
-        if !type.isEmpty, companyType == nil, let place = self.type {
-            throw places.problem(place, record, "must be a NANPA company type, such as CLEC")
-        }
         return Entry(
             ocn: ocn,
             company: company,
             state: state.isEmpty ? nil : state,
-            companyType: companyType,
-            isActive: try isActive(record),
+            companyType: try places.value(type, record, CompanyType.listedRule, CompanyType.init(listed:)),
+            isActive: try places.value(status, record, "must be active or inactive") { Self.statuses[$0.lowercased()] },
             routingNumber: try places.routingNumber(routingNumber, record, in: NumberingPlan.builtIn[0])
         )
-    }
-
-    private func isActive(_ record: CSVRecord) throws(FieldError) -> Bool? {
-        guard let status else { return nil }
-        switch places.word(status, record).lowercased() {
-        case "": return nil
-        case "active": return true
-        case "inactive", "closing": return false
-        default: throw places.problem(status, record, "must be active or inactive")
-        }
     }
 }

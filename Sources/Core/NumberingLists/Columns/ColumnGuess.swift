@@ -124,14 +124,12 @@ struct ColumnGuess {
         case .locationZIP: return name.hasAny(of: ["zip", "postal", "postcode"]) && isMostly(place, isValid)
         case .customer:
             return !given.addsCustomers && ["client", "clientname", "custname", "customername"].contains(name)
-        case .cnam: return name.hasAny(of: ["cnam", "callername", "calleridname"]) && isMostly(place, isCallerName)
+        case .cnam:
+            // Next to the name, exports have switches such as `cnam_enabled`.
+            return name.hasAny(of: ["cnam", "callername", "calleridname"])
+                && isMostly(place) { YesOrNo.read($0) == nil && isValid($0) }
         default: return ["note", "comment", "comments", "remark", "remarks"].contains(name)
         }
-    }
-
-    /// Next to the name, exports have switches such as `cnam_enabled`.
-    private func isCallerName(_ cell: String) -> Bool {
-        YesOrNo.read(cell) == nil && (try? NumberChanges([NumberField.cnam.name: cell], plan: given.plan)) != nil
     }
 
     private func cells(_ place: Int) -> ColumnCells { ColumnCells(at: place, in: rows) }

@@ -15,8 +15,6 @@ package struct CountryAreaCodeList: NumberingList {
         TableVocabulary(mapping.plan.areaCodeLists.map { ($0.shape, $0.headings) }, others: Array(mapping.columns.keys))
     }
 
-    package init(_ header: CSVHeader) throws(FieldError) { try self.init(header, mapping: ColumnMapping()) }
-
     package init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
         let plan = mapping.plan
         var places = try ColumnPlaces(header, mapping: mapping, targets: plan.areaCodeLists.flatMap(\.headings))

@@ -29,8 +29,6 @@ package struct CountryBlockList: NumberingList {
         )
     }
 
-    package init(_ header: CSVHeader) throws(FieldError) { try self.init(header, mapping: ColumnMapping()) }
-
     package init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
         let plan = mapping.plan
         guard !plan.has(.builtIn) else { throw FieldError(field: "country", value: "", rule: "is required") }

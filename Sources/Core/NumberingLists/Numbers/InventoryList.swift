@@ -13,12 +13,6 @@ public struct InventoryList: MappableList {
         /// The carrier that holds the number, or `nil` if the table does not specify it.
         public var ocn: OCN?
         package var entry: InventoryEntry
-
-        package init(number: String, ocn: OCN?, entry: InventoryEntry) {
-            self.number = number
-            self.ocn = ocn
-            self.entry = entry
-        }
     }
 
     /// The columns that describe a number's dates, porting status and locks, by the registry's names for them.
@@ -105,7 +99,6 @@ public struct InventoryList: MappableList {
     private let status: StatusColumn
     private let custom: CustomColumns
     private let ocn: Int?
-    private let reference: Int?
     private let columns: [Column: Int]
     private let fields: [(field: NumberField, column: Int)]
     /// Whether the table has only the columns of an NPAC download file. Numbers that are imported from such a table can
@@ -124,8 +117,7 @@ public struct InventoryList: MappableList {
 
     public var targets: [Int: String] {
         let named = [
-            (ocn, "ocn"), (status.place, StatusColumn.ownName), (reference, "reference"),
-            (disconnect?.place, DisconnectColumn.target),
+            (ocn, "ocn"), (status.place, StatusColumn.ownName), (disconnect?.place, DisconnectColumn.target),
         ]
         var targets = numbers.targets.merging(custom.targets) { $1 }
         for (place, name) in named { if let place { targets[place] = name } }
@@ -151,14 +143,14 @@ public struct InventoryList: MappableList {
         for column in Column.allCases { columns[column] = try places.take(column.names) }
         columns[.since] = columns[.since] ?? places.takeFirst(Self.purchaseNames)
         self.columns = columns
-        reference = places.takeFirst(Self.referenceNames[0]) ?? places.takeFirst(Self.referenceNames[1])
-        var fields: [(field: NumberField, column: Int)] = []
+        let reference: Int? = places.takeFirst(Self.referenceNames[0]) ?? places.takeFirst(Self.referenceNames[1])
+        var fields: [(field: NumberField, column: Int)] = reference.map { [(.reference, $0)] } ?? []
         for field in Self.otherFields {
             if let column = try places.take(NumberList.names(field)) { fields.append((field, column)) }
         }
         self.fields = fields
         isNPAC =
-            Set(columns.keys) == [.since, .portingType, .downloadReason] && reference == nil && status.place == nil
+            Set(columns.keys) == [.since, .portingType, .downloadReason] && status.place == nil
             && fields.map(\.field) == [.routingNumber]
         versionID = isNPAC ? places.takeFirst(["versionid"]) : nil
         disconnect = try DisconnectColumn(&places)
@@ -253,9 +245,7 @@ public struct InventoryList: MappableList {
         _ rule: String,
         _ read: (String) -> Value?
     ) throws(FieldError) -> Value? {
-        guard let place = columns[column], let word = word(column, record) else { return nil }
-        guard let value = read(word) else { throw places.problem(place, record, rule) }
-        return value
+        word(column, record) == nil ? nil : try places.value(columns[column], record, rule, read)
     }
 
     /// A service that has ended leaves its number aging, or free if that was more than a year ago.
@@ -309,9 +299,6 @@ public struct InventoryList: MappableList {
 
     private func changes(_ record: CSVRecord, plan: NumberingPlan?) throws(FieldError) -> NumberChanges {
         var texts = try custom.texts(in: record, places).mapValues { Self.said($0) ?? "" }
-        if let reference {
-            texts[NumberField.reference.name] = Self.said(try places.text(of: .reference, reference, record)) ?? ""
-        }
         for (field, column) in fields {
             texts[field.name] = Self.said(try places.text(of: field, column, record)) ?? ""
         }

@@ -17,8 +17,6 @@ public struct NumberColumnList: NumberingList {
     public var survey: ColumnSurvey?
     private let numbers: NumberColumns
 
-    package init(_ header: CSVHeader) throws(FieldError) { try self.init(header, mapping: ColumnMapping()) }
-
     package init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
         var places = try ColumnPlaces(header, mapping: mapping, targets: NumberColumns.targets)
         guard let numbers = try NumberColumns(&places, mapping) else { throw Self.noColumn }
