@@ -7,7 +7,9 @@ import RegistryContract
 /// Imports the holders of CO codes and thousands-blocks.
 struct BlockImporter: RowImporter {
     private let context: ImportContext
-    private var contested = ContestedCodes()
+    /// The whole CO codes that the list assigns to several carriers. A numbering administrator never does that, so the list has
+    /// thousands-blocks, and their column was not recognized.
+    private var contested: Set<BlockPrefix> = []
     /// The first line of each block that has several.
     private var firstLines: [BlockPrefix: Int] = [:]
     private var blockCounts: [UInt16: Int] = [:]
@@ -20,14 +22,14 @@ struct BlockImporter: RowImporter {
             problem.remedy = (.country, [])
             throw problem
         }
-        var lines: [BlockPrefix: Int32] = [:]
+        var firsts: [BlockPrefix: (line: Int32, ocn: OCN)] = [:]
         try list.forEachEntry(in: pass) { entry, line in
-            contested.note(entry)
             blockCounts[entry.prefix.areaCode, default: 0] += 1
-            if let first = lines[entry.prefix] {
-                firstLines[entry.prefix] = Int(first)
+            if let first = firsts[entry.prefix] {
+                firstLines[entry.prefix] = Int(first.line)
+                if entry.prefix.thousandsDigit == nil, entry.ocn != first.ocn { contested.insert(entry.prefix) }
             } else {
-                lines[entry.prefix] = Int32(line)
+                firsts[entry.prefix] = (Int32(line), entry.ocn)
             }
         }
         // The holders' names are used only for new carriers.
@@ -35,7 +37,7 @@ struct BlockImporter: RowImporter {
     }
 
     func row(_ entry: BlockList.Entry, line: Int) -> ComparedRow<BlockList.Entry> {
-        guard !contested.contains(entry) else {
+        guard !contested.contains(entry.prefix) else {
             let hint: String = "Check whether the thousands-block column has a name other than x."
             return .reject(.contested("The file assigns \(entry.prefix.written) to several carriers. \(hint)"))
         }
