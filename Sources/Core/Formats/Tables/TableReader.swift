@@ -25,30 +25,25 @@ package struct TableReader: Sendable {
     /// Consumes the next chunk and calls `body` with each record that the chunk completes. The header row is skipped,
     /// and so are comment lines in a table that has no header.
     package mutating func read(_ text: [UInt8], _ body: (CSVRecord) -> Void) throws(TableProblem) {
-        guard reader == nil else {
-            let isData = isData
-            reader?.read(text) { if isData($0) { body(Self.narrowed($0)) } }
-            return
-        }
+        if reader != nil { return parse(text, body) }
         beginning += text
         if beginning.count >= Self.beginningLength { try begin(isWhole: false, body) }
     }
 
     /// Signals the end of the input and calls `body` with the remaining records.
     package mutating func finish(_ body: (CSVRecord) -> Void) throws(TableProblem) {
-        if reader == nil {
-            try begin(isWhole: true, body)
-        } else {
-            let isData = isData
-            reader?.finish { if isData($0) { body(Self.narrowed($0)) } }
-        }
+        if reader == nil { try begin(isWhole: true, body) }
+        reader?.finish { [headingLine] in if Self.isData($0, headingLine) { body(Self.narrowed($0)) } }
     }
 
-    /// A filter for the rows of data. A table without a header can have comment lines, such as the record count in an
-    /// NPAC file. In a table with a header, a line that starts with `#` may be a mistyped row and must be reported.
-    private var isData: (CSVRecord) -> Bool {
-        guard let headingLine else { return { $0.fields.count != 1 || !$0.fields[0].hasPrefix("#") } }
-        return { $0.line != headingLine }
+    private mutating func parse(_ text: [UInt8], _ body: (CSVRecord) -> Void) {
+        reader?.read(text) { [headingLine] in if Self.isData($0, headingLine) { body(Self.narrowed($0)) } }
+    }
+
+    /// A table without a header can have comment lines, such as the record count in an NPAC file. In a table with a header, a
+    /// line that starts with `#` may be a mistyped row and must be reported.
+    private static func isData(_ record: CSVRecord, _ headingLine: Int?) -> Bool {
+        headingLine.map { record.line != $0 } ?? (record.fields.count != 1 || !record.fields[0].hasPrefix("#"))
     }
 
     /// Drops the fields beyond the last possible column, because each takes memory even if it is empty.
@@ -63,11 +58,8 @@ package struct TableReader: Sendable {
     private mutating func begin(isWhole: Bool, _ body: (CSVRecord) -> Void) throws(TableProblem) {
         let layout = try TableLayout(beginning, vocabulary, isWhole: isWhole)
         (header, headingLine, separator) = (layout.header, layout.headingLine, layout.separator)
-        var reader = CSVReader(separator: layout.separator, firstLine: layout.startLine)
-        let isData = isData
-        reader.read(Array(beginning[layout.start...])) { if isData($0) { body(Self.narrowed($0)) } }
-        if isWhole { reader.finish { if isData($0) { body(Self.narrowed($0)) } } }
-        self.reader = reader
+        reader = CSVReader(separator: layout.separator, firstLine: layout.startLine)
+        parse(Array(beginning[layout.start...]), body)
         beginning = []
     }
 }
