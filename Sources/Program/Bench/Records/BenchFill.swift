@@ -39,7 +39,7 @@ struct BenchFill: ParsableCommand {
         var bar = ProgressBar(noun: "records")
         do {
             let sample = try SampleStore.fill(configurations: [configuration], records: records, seed: seed) { count in
-                bar.show(count: count, countHere: count, fraction: Double(count) / Double(records))
+                bar.show(count: count, fraction: Double(count) / Double(records))
             }
             bar.end()
             Terminal.say("\(sample.records) records written in \(bar.elapsed.plainText).")

@@ -37,7 +37,7 @@ final class SampleNode {
         let begin = ContinuousClock.now
         var bar = ProgressBar(noun: "records")
         sample = try SampleStore.fill(configurations: configurations, records: records, seed: seed) { count in
-            bar.show(count: count, countHere: count, fraction: Double(count) / Double(records))
+            bar.show(count: count, fraction: Double(count) / Double(records))
         }
         bar.end()
         fillTime = .now - begin

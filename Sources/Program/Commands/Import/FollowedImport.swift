@@ -80,7 +80,7 @@ struct FollowedImport: Sendable {
                 guard misses < Self.missLimit else { return false }
             }
             let fraction: Double = Double(model.position) / Double(max(model.total, 1))
-            bar.show(count: model.position, countHere: model.position, fraction: fraction)
+            bar.show(count: model.position, fraction: fraction)
             // Only the job's own node waits before it answers.
             if model.state?.isEnd == false { try? await Task.sleep(until: asked + .milliseconds(500)) }
         }

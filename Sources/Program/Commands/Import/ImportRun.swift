@@ -115,11 +115,7 @@ struct ImportRun: Sendable {
         request.file = .init(contentType: "text/csv" + (encoding.map { "; charset=" + $0 } ?? ""), size: file.size) {
             offset in
             bar.withLock {
-                $0.show(
-                    count: offset >> 10,
-                    countHere: offset >> 10,
-                    fraction: Double(offset) / Double(max(file.size, 1))
-                )
+                $0.show(count: offset >> 10, fraction: Double(offset) / Double(max(file.size, 1)))
             }
             return try file.read(at: offset, count: min(1 << 18, file.size - offset))
         }

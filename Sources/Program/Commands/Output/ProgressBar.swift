@@ -19,8 +19,8 @@ package struct ProgressBar: Sendable {
 
     package var elapsed: Duration { .now - start }
 
-    /// Updates the display. `count` is the total done, and `countHere` is the part done in this run.
-    package mutating func show(count: Int, countHere: Int, fraction: Double) {
+    /// Updates the display. `count` is the total done, and `countHere` is the part done in this run, if that is less.
+    package mutating func show(count: Int, countHere: Int? = nil, fraction: Double) {
         let now = ContinuousClock.now
         let interval = Terminal.isInteractive ? ProgressBar.interval : ProgressBar.plainInterval
         guard !isQuiet, now - (last ?? start) >= interval else { return }
@@ -28,7 +28,7 @@ package struct ProgressBar: Sendable {
         let text = ProgressText(
             noun: noun,
             count: count,
-            countHere: countHere,
+            countHere: countHere ?? count,
             fraction: fraction,
             elapsed: now - start
         )

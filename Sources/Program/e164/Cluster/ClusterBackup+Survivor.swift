@@ -15,7 +15,7 @@ extension ClusterBackup {
             var bar = ProgressBar(noun: "records")
             defer { bar.end() }
             backup = try SurvivorBackup(of: directory, to: file) { count, atMost in
-                bar.show(count: Int(count), countHere: Int(count), fraction: Double(count) / Double(atMost))
+                bar.show(count: Int(count), fraction: Double(count) / Double(atMost))
             }
         } catch {
             throw ExitStatus.refused.error("\(error)")

@@ -17,7 +17,7 @@ extension RegistryClient {
         for node in configuration.nodes.indices {
             var answer = await start.answer(at: node)
             while let (job, count) = try? progress(answer.get()), job.state == .running {
-                bar.show(count: count, countHere: count, fraction: min(1, Double(count) / Double(max(1, job.atMost))))
+                bar.show(count: count, fraction: min(1, Double(count) / Double(max(1, job.atMost))))
                 try await Task.sleep(for: .milliseconds(100))
                 answer = await poll.answer(at: node)
             }

@@ -95,7 +95,7 @@ struct ClusterRestore: ParsableCommand {
         defer { bar.end() }
         let show = { (part: Double) in
             let percent = Int(part * 100)
-            bar.show(count: percent, countHere: percent, fraction: part)
+            bar.show(count: percent, fraction: part)
         }
         do {
             guard !check, let directory else {

@@ -43,7 +43,7 @@ extension RegistryClient {
                 (reports[place], heard[place]) = (report, .now)
             }
             let (checked, files) = (reports.reduce(0) { $0 + $1.checked }, reports.reduce(0) { $0 + $1.files })
-            bar.show(count: checked, countHere: checked, fraction: Double(checked) / Double(max(1, files)))
+            bar.show(count: checked, fraction: Double(checked) / Double(max(1, files)))
         }
         return reports
     }

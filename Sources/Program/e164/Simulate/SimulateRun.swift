@@ -88,6 +88,6 @@ struct SimulateRun {
             tally.bar.end()
             print(report.description)
         }
-        tally.bar.show(count: tally.seeds, countHere: tally.seeds, fraction: Double(tally.seeds) / Double(count))
+        tally.bar.show(count: tally.seeds, fraction: Double(tally.seeds) / Double(count))
     }
 }
