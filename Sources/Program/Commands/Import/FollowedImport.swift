@@ -12,23 +12,16 @@ struct FollowedImport: Sendable {
     /// After this many unanswered questions in a row, the node counts as lost.
     private static let missLimit: Int = 5
 
-    init(model: Model<API.Import>, node: Int, client: RegistryClient) {
-        (self.model, self.node, self.client) = (model, node, client)
-    }
-
-    /// Asks every node, because only one has the report. Returns `nil` if none knows the import.
-    init?(_ id: String, _ client: RegistryClient) async {
-        var found: [(node: Int, model: Model<API.Import>)] = []
+    /// Returns `nil` if the ID is an order's, or if no node knows it. Every node is asked, because only one has the report.
+    static func find(_ id: String, _ client: RegistryClient) async -> FollowedImport? {
+        guard (try? await client.v1.orders.show(id) { $0.limit = 1 }) == nil else { return nil }
+        var found: [FollowedImport] = []
         for node in client.configuration.nodes.indices {
-            if let model = try? await Self.ask(client.v1.imports.show.request(id), at: node, client) {
-                found.append((node, model))
+            if let model = try? await ask(client.v1.imports.show.request(id), at: node, client) {
+                found.append(FollowedImport(model: model, node: node, client: client))
             }
         }
-        guard
-            let best = found.first(where: { $0.model.report != nil })
-                ?? found.max(by: { $0.model.position < $1.model.position })
-        else { return nil }
-        self.init(model: best.model, node: best.node, client: client)
+        return found.first { $0.model.report != nil } ?? found.max { $0.model.position < $1.model.position }
     }
 
     private static func ask(_ request: ClientRequest, at node: Int, _ client: RegistryClient) async throws(ClientError)

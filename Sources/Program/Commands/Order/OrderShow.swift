@@ -36,7 +36,7 @@ struct OrderShow: AsyncParsableCommand {
 
     func run() async throws {
         try await client.run { client in
-            if let job = await FollowedImport(id, client) { return try await show(job) }
+            if let job = await FollowedImport.find(id, client) { return try await show(job) }
             guard rejects == nil, absent == nil else { throw UsageProblem("No import has the ID \(id).") }
             let follower = OrderFollower(client: client, output: output)
             if follow { return try await follower.follow(id) }
@@ -81,7 +81,7 @@ struct OrderCancel: AsyncParsableCommand {
 
     func run() async throws {
         try await client.run { client in
-            if var job = await FollowedImport(id, client) {
+            if var job = await FollowedImport.find(id, client) {
                 guard job.model.state?.isEnd == false else { return job.print(output) }
                 try await confirmation.review {
                     ["The import has processed \(job.model.position) of \(job.model.total) rows."]
