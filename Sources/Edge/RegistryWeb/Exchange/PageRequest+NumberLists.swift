@@ -40,8 +40,14 @@ extension PageRequest {
         return list
     }
 
+    /// What the form's menus say about the columns.
     private func listMapping(for use: TableUse) throws(Explanation) -> ColumnMapping {
-        var mapping = try TableForm.mapping(self, columns: Self.columnField)
+        let pairs: [String] = form.all(Self.columnField).filter { !$0.isEmpty }
+        guard var mapping = try? ColumnMapping(columns: pairs, states: []) else {
+            let advice = "Nothing was changed. Choose from the menus."
+            throw Explanation(.unprocessableContent, "field", "A choice is not valid.", advice: advice)
+        }
+        (mapping.plan, mapping.otherPlans) = (country.plan, country.policy.plans)
         (mapping.listUse, mapping.now) = (use, now)
         return mapping
     }
