@@ -429,6 +429,9 @@ static const cconsole_file files[] = {
     {"templates/range-cell.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/range-cell.mustache"
     , 0}},
+    {"templates/readings.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/readings.mustache"
+    , 0}},
     {"templates/recovery-code.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/recovery-code.mustache"
     , 0}},

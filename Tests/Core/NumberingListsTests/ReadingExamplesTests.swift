@@ -37,6 +37,18 @@ struct ReadingExamplesTests {
         #expect(try examples(InventoryList.self, lines).dropFirst() == ["3002: 011 44 20 7946 0123 is +442079460123"])
     }
 
+    @Test(arguments: ["Number,PIN", "Please port these"])
+    func listToPort(firstLine: String) throws {
+        let rows: String = "\n238-555-0100,48203917\n238-555-0101,\n2385550200-0209,\n+44 20 7946 0123,"
+        let list: RoutedNumbers = try RoutedNumbers(ListedPINs(firstLine + rows).text, limit: 99)
+        #expect(
+            list.examples.map { "\($0.line): \($0.written) is \($0.result)" } == [
+                "2: 238-555-0100 is +12385550100", "4: 2385550200-0209 is +12385550200 and 9 more",
+                "5: +44 20 7946 0123 is +442079460123",
+            ]
+        )
+    }
+
     @Test func blocks() throws {
         var mapping: ColumnMapping = ColumnMapping()
         mapping.plan = try NumberingPlan([

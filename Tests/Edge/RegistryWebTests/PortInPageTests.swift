@@ -27,6 +27,14 @@ struct PortInPageTests {
         }
     }
 
+    @Test("The preview shows one row for each way in which the numbers were read")
+    func readings() async throws {
+        let list: String = "number\n\(home)2122200901\n\(home)2122200902\n"
+        _ = try await web.post("/import", as: .carrier, ["csv": list, "run": "real"])
+        let page: String = try await web.post("/ports/new", as: .systemAdministrator, ["csv": list, "ocn": "073H"]).text
+        #expect(page.contains(/Line 2: \S+2122200901 is \S+2122200901/) && !page.contains("Line 3:"), "\(page)")
+    }
+
     @Test(
         "No answer has a list's PIN, and a mask without its PIN ports nothing",
         arguments: ["2122200123,8R5N-K2XD-9F3T-6", "a,b,PIN\n2122200123,2122200777,48021599", "2122200123;48021599"]

@@ -42,7 +42,9 @@ package struct NumberRows {
             (self.open, self.mapping) = ({ TableRows(bytes, $0) }, mapping.choosing(column.position))
             try openTable()
         }
-        if table == nil { plain = try NumberTexts.entries(ofPlain: text, limit: limit.count)[...] }
+        if table == nil {
+            plain = try NumberTexts.expand(cells: NumberTexts.cells(ofPlain: text), limit: limit.count)[...]
+        }
     }
 
     /// Reads a whole text that has at most `limit` numbers.

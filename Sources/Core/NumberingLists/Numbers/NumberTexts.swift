@@ -65,7 +65,7 @@ public enum NumberTexts {
 
     /// Expands the ranges among separate entries, such as the arguments of a command or the elements of a JSON array.
     package static func expand(_ texts: [String], limit: Int) throws(Problem) -> [String] {
-        try expand(joiningRanges(texts.flatMap(wholeNumbers)).map { (nil, $0) }, limit: limit).map(\.text)
+        try expand(cells: joiningRanges(texts.flatMap(wholeNumbers)).map { (nil, $0) }, limit: limit).map(\.text)
     }
 
     /// Whether the start of a sheet holds a list of numbers, as opposed to a cover page or instructions.
@@ -77,7 +77,7 @@ public enum NumberTexts {
             || (!lines.isEmpty && NumberColumnList.isList(beginning))
     }
 
-    private static func expand(_ cells: [Entry], limit: Int) throws(Problem) -> [Entry] {
+    static func expand(cells: [Entry], limit: Int) throws(Problem) -> [Entry] {
         var entries: [Entry] = []
         for (line, text) in cells {
             let range: NumberRange?
@@ -100,8 +100,8 @@ public enum NumberTexts {
     typealias Entry = (line: Int?, text: String)
     typealias Row = (line: Int, cells: [String], hasTab: Bool, isSpaced: Bool)
 
-    /// Returns the numbers of a plain list, with their ranges expanded.
-    static func entries(ofPlain text: String, limit: Int) throws(Problem) -> [Entry] {
+    /// Returns the numbers and ranges of a plain list.
+    static func cells(ofPlain text: String) throws(Problem) -> [Entry] {
         let rows = rows(of: text)
         if let line = unclearLine(rows) { throw .unclearColumns(line: line) }
         var cells: [Entry] = []
@@ -115,7 +115,7 @@ public enum NumberTexts {
                 }
             }
         }
-        return try expand(cells, limit: limit)
+        return cells
     }
 
     static func rows(of text: String) -> [Row] {

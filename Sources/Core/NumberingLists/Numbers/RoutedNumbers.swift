@@ -26,11 +26,15 @@ public struct RoutedNumbers: Sendable {
     public let unusedColumns: [String]
     /// A sentence that names the column of the numbers, if its heading is unknown.
     public let doubt: String?
+    /// One example for each way in which the numbers were read.
+    package let examples: [ReadingExamples.Example]
 
     /// Reads any list that `NumberTexts.read` does. The mapping can also name the routing's fields.
     package init(_ text: String, limit: Int, mapping: ColumnMapping = ColumnMapping()) throws(NumberTexts.Problem) {
         var (rows, reader) = try NumberRows.all(in: text, limit: limit, mapping: mapping.keeping(NumberColumns.targets))
         (texts, lines, doubt) = (rows.map(\.text), rows.map(\.record.line), reader.doubt)
+        examples =
+            if let table = reader.table { table.examples.all } else { try Self.examples(ofPlain: text, mapping.reader) }
         guard let list = reader.table?.list, !rows.isEmpty else {
             if !texts.isEmpty { try Self.checkPlainList(text) }
             (groups, unusedColumns) = ([], [])
@@ -83,6 +87,20 @@ public struct RoutedNumbers: Sendable {
             groups[position].numbers.append(row.text)
         }
         return groups
+    }
+
+    private static func examples(ofPlain text: String, _ reader: NumberReader) throws(NumberTexts.Problem)
+        -> [ReadingExamples.Example]
+    {
+        var examples: ReadingExamples = ReadingExamples(columns: [0])
+        for (line, cell) in try NumberTexts.cells(ofPlain: text) {
+            let record: CSVRecord = CSVRecord(line: line ?? 0, fields: [cell])
+            guard examples.lacks(record), case let range = try? NumberRange(cell),
+                let number = try? reader.number(range?.first ?? cell)
+            else { continue }
+            examples.add(record, as: (number, number.description), count: range?.count ?? 1)
+        }
+        return examples.all
     }
 
     /// Every number in a plain list is ported, so it must not be a table of LRNs in disguise.

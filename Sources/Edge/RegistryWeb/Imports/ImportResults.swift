@@ -138,12 +138,15 @@ struct ImportResults {
             "suggested": columns.filter { $0.suggestion != nil }.map(\.name).joined(separator: ", "),
             "unused": outcome.unusedColumns.joined(separator: ", "), "balance": balance, "hasBalance": !balance.isEmpty,
             "hasNumbers": kind.isPrivate, "hasReadings": summary.isDryRun && !outcome.readings.isEmpty,
-            "readings": outcome.readings.map {
-                ["line": "\($0.line)", "written": $0.written, "result": $0.result] as Model
-            },
+            "readings": outcome.readings.map(\.model),
         ]
         return own.merging(ImportedChanges(outcome: outcome, isDryRun: summary.isDryRun, request: request).model) { $1 }
     }
+}
+
+extension ReadingExamples.Example {
+    /// A row of the `readings` partial.
+    var model: Model { ["line": "\(line)", "written": written, "result": result] }
 }
 
 extension ImportState {

@@ -10,6 +10,8 @@ struct PortInForm {
     private(set) var portIn: PortIn
     let list: ListedNumbers
     let unusedColumns: String
+    /// Empty for a single number, which the preview shows anyway.
+    let readings: [ReadingExamples.Example]
     private(set) var zone = CivilZone.utc
 
     /// Followed by a losing carrier's OCN, the name of the field for the account number there.
@@ -25,6 +27,7 @@ struct PortInForm {
             limit: PortRecord.maximumCount
         )
         unusedColumns = PortRoutingForm.unusedColumns(of: routed)
+        readings = routed.texts.count > 1 ? routed.examples : []
         do {
             let listed = zip(routed.texts, try pins.list.pins(of: routed)).compactMap { text, pin in
                 pin.map { (text, $0) }

@@ -1,5 +1,6 @@
 import Formats
 import Numbering
+import NumberingLists
 import Registry
 import RegistryHTTP
 
@@ -31,7 +32,8 @@ struct PortInModel {
             "heading": isSubmitted ? "\(size) submitted" : "\(size) can be ported", "size": size,
             "isSubmitted": isSubmitted,
             "groups": plan.groups.map(model(of:)), "gainer": site.company(plan.gaining).asSentence,
-            "unusedColumns": form.unusedColumns,
+            "unusedColumns": form.unusedColumns, "hasReadings": !isSubmitted && !form.readings.isEmpty,
+            "readings": form.readings.map(\.model),
             "newCustomer": plan.newCustomer?.label ?? "",
             "run": isSubmitted || !plan.canBePlaced ? "" : leftOut > 0 ? "rest" : "checked",
             "leftOut": leftOut > 0 ? PortWords.count(leftOut) : "",

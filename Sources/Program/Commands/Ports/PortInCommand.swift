@@ -168,6 +168,9 @@ struct PortInCommand: AsyncParsableCommand {
             do throws(NumberTexts.Problem) { pins = try listed.pins(of: list) } catch {
                 throw FileProblem(error, path: path, advice: "To ignore a column, use --column NAME=ignore.")
             }
+            for row in list.examples where dryRun ? !output.quiet : confirmation.hasAudience {
+                Terminal.say(TextTable.printable("Line \(row.line): \(row.written) is \(row.result)"))
+            }
             (body.numbers, body.numberRouting) = (list.texts, routing)
             if !list.portRows.isEmpty { body.numberDetails = list.portRows.map(Self.model) }
             body.pins = Dictionary(grouping: zip(list.texts, pins), by: \.1).compactMap { pin, rows in
