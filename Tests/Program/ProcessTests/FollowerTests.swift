@@ -50,6 +50,11 @@ struct FollowerTests {
         try await cluster.wait("the warning") { printed().contains("No node is current") }
         let listed = try await cluster.run(["changes", "list", "--kind", "ocn"], at: [1, 2])
         #expect(listed.status == 69 && listed.text.contains("recent changes may be missing"), "\(listed.text)")
+        // A list to port is not even read under a plan that may be old.
+        let list: String = "\(cluster.directory)/list.csv"
+        try "number,Site\n2125550100,Boston\n".write(toFile: list, atomically: true, encoding: .utf8)
+        let ported = try await cluster.run(["port", "in", "--file", list, "--dry-run"], at: [1, 2])
+        #expect(ported.status == 69 && !ported.text.contains("columns are not used"), "\(ported.text)")
         try await Self.setCut(false, cluster, session)
         try await cluster.wait("the end of the warning") { printed().contains("current again") }
         try await cluster.start([3])
