@@ -1,7 +1,7 @@
 import Formats
 import Numbering
 
-/// Recognizes the headings that this program writes, in exports and in the rows that a client passes on to a node.
+/// Recognizes the headings that this program writes in exports and other downloads.
 enum OwnHeadings {
     private static let names: Set<String> = Set(
         NumberField.allCases.map { $0.name.lowercased() } + CustomerColumns.Column.allCases.map(\.rawValue)

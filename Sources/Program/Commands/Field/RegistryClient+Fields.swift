@@ -1,4 +1,3 @@
-import FileImport
 import Numbering
 import RegistryClient
 import RegistryContract

@@ -1,5 +1,4 @@
 import ArgumentParser
-import FileImport
 import RegistryClient
 import RegistryContract
 

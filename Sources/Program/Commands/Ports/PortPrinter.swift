@@ -1,4 +1,3 @@
-import FileImport
 import Formats
 import Numbering
 import NumberingLists
