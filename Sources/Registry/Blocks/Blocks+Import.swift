@@ -1,3 +1,4 @@
+import Algorithms
 import Numbering
 import Paxos
 import Replication
@@ -101,19 +102,11 @@ extension Blocks {
         context: CommandContext
     ) async throws(RequestFailure) {
         // An imported list repeats the same carriers and area codes many times, so collect the distinct ones.
-        var ocns: Set<OCN> = []
-        var firsts: [UInt16: TelephoneNumber] = [:]
-        var last: BlockImportRow?
-        for row in rows {
-            if row.ocn != last?.ocn { ocns.insert(row.ocn) }
-            if row.prefix.areaCode != last?.prefix.areaCode {
-                firsts[row.prefix.areaCode] = row.prefix.numbers.lowerBound
-            }
-            last = row
-        }
+        var ocns: Set<OCN> = Set(rows.map(\.ocn))
+        let firsts: [TelephoneNumber] = rows.uniqued(on: \.prefix.areaCode).map(\.prefix.numbers.lowerBound)
         var grounds: Set<RegisterKey> = []
         for ocn in ocns { grounds.formUnion(records.grounds(against: ocn)) }
-        for number in firsts.values where records.tables.areaCode(of: number)?.status != .open {
+        for number in firsts where records.tables.areaCode(of: number)?.status != .open {
             grounds.formUnion(number.areaCodeKeys)
         }
         if let reason = await records.ask(for: grounds, isUrgent: true) { throw .unavailable(reason) }
