@@ -17,6 +17,33 @@ struct ListReaderTests {
         #expect(pieces < 10)
     }
 
+    @Test(
+        "A table with a known heading is streamed, and its last row can still stop it",
+        arguments: ["", "2385559999"]
+    )
+    func streams(lastCell: String) throws {
+        var pieces: Int = 0
+        let open = { (reader: TableReader) -> TableRows in
+            pieces = 0
+            return TableRows(reader) {
+                pieces += 1
+                let rows: String = pieces == 1 ? "Number,Other\n" : String(repeating: "2385550100,\n", count: 1_000)
+                return pieces > 40 ? nil : Array((pieces == 40 ? "2385550101,\(lastCell)\n" : rows).utf8)
+            }
+        }
+        var rows: NumberRows = try NumberRows(limit: .numbersInRanges(9), mapping: ColumnMapping(), open: open) {
+            throw CancellationError()
+        }
+        guard lastCell.isEmpty else {
+            let problem = #expect(throws: NumberTexts.Problem.self) { try rows.checkAhead() }
+            #expect(problem?.isAboutColumns == true)
+            return
+        }
+        try rows.checkAhead()
+        #expect(try rows.next(atMost: 1).map(\.record.line) == [2] && pieces < 30)
+        #expect(try rows.next(atMost: .max).count == 38_000)
+    }
+
     @Test(arguments: [",\n", ",", ",48203917\r\n"])
     func overlongListIsNotParsed(ending: String) {
         let text = String(repeating: "2385550100" + ending, count: 30_000)
