@@ -104,7 +104,7 @@ public struct ColumnMapping: Hashable, Sendable {
     /// Returns the field that each column is mapped to. Digits mean a position, unless they are a heading.
     func fields(in header: CSVHeader) -> [Int: String] {
         guard !columns.isEmpty else { return [:] }
-        let names: [String] = header.columns.map(ColumnPlaces.plainName)
+        let names: [String] = header.columns.map(\.listKey)
         var fields: [Int: String] = [:]
         for (place, name) in names.enumerated() {
             fields[place] =
@@ -114,7 +114,7 @@ public struct ColumnMapping: Hashable, Sendable {
     }
 
     /// The state that the user chose for a status value.
-    func state(for value: String) -> String? { states.isEmpty ? nil : states[ColumnPlaces.plainName(value)] }
+    func state(for value: String) -> String? { states.isEmpty ? nil : states[value.listKey] }
 
     /// The index of the numbers' column, if it is named by position, as in `2=number`. That needs no header row.
     var numberPlace: Int? {
@@ -132,7 +132,7 @@ public struct ColumnMapping: Hashable, Sendable {
 
     private static func sides(_ pair: String) -> (String, String)? {
         pair.lastIndex(of: "=").map {
-            (ColumnPlaces.plainName(String(pair[..<$0])), ColumnPlaces.plainName(String(pair[$0...])))
+            (String(pair[..<$0]).listKey, String(pair[$0...]).listKey)
         }
     }
 }

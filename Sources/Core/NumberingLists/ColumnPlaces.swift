@@ -5,7 +5,7 @@ import Numbering
 /// Maps a list's columns to their indexes in a table, and tracks which columns are used.
 public struct ColumnPlaces: Hashable, Sendable {
     package let header: CSVHeader
-    /// The column names, normalized by `plainName`. A mapped column has the name of its field.
+    /// The column names, normalized by `listKey`. A mapped column has the name of its field.
     private let names: [String]
     private let mapped: Set<Int>
     private var lineTypes: [String: String] = [:]
@@ -25,13 +25,13 @@ public struct ColumnPlaces: Hashable, Sendable {
 
     init(_ header: CSVHeader) {
         self.header = header
-        names = header.columns.map(Self.plainName)
+        names = header.columns.map(\.listKey)
         mapped = []
     }
 
     /// Applies a mapping. `targets` are the names of the fields that a column can be mapped to.
     init(_ header: CSVHeader, mapping: ColumnMapping, targets: [String]) throws(FieldError) {
-        let written = header.columns.map(Self.plainName)
+        let written = header.columns.map(\.listKey)
         let fields: [Int: String] = mapping.fields(in: header)
         for (name, field) in mapping.columns.sorted(by: <) {
             guard written.contains(name) || written.indices.contains(where: { "\($0 + 1)" == name }) else {
@@ -40,7 +40,7 @@ public struct ColumnPlaces: Hashable, Sendable {
             let targets = targets + mapping.customFields.active.map(\.name)
             guard
                 field == ColumnMapping.ignore
-                    || (targets + mapping.moreTargets).contains(where: { Self.plainName($0) == field })
+                    || (targets + mapping.moreTargets).contains(where: { $0.listKey == field })
             else {
                 let isAboutCustomers = CustomerColumns.Column.allCases.contains { $0.rawValue.listKey == field }
                 let rule =
@@ -70,9 +70,6 @@ public struct ColumnPlaces: Hashable, Sendable {
     func expectedCount(for record: CSVRecord) -> Int {
         record.fields.count > names.count ? names.count : (names.lastIndex { !$0.isEmpty } ?? 0) + 1
     }
-
-    /// Normalizes a column name for matching by lowercasing it and keeping only letters and digits.
-    static func plainName(_ heading: String) -> String { heading.listKey }
 
     /// The names of the table's columns that the import ignores. The `reason` column is not reported, because this
     /// program adds that column when it writes out rejected rows.
@@ -189,7 +186,7 @@ public struct ColumnPlaces: Hashable, Sendable {
             throw problem(place, record, "must name the customer in every row, without ditto marks")
         case .type:
             let word = word(place, record)
-            let mapped = lineTypes.isEmpty ? nil : lineTypes[Self.plainName(word)]
+            let mapped = lineTypes.isEmpty ? nil : lineTypes[word.listKey]
             return mapped ?? LineType(listed: word)?.rawValue ?? word.lowercased()
         case .businessClass, .state:
             return word(place, record).lowercased()

@@ -10,8 +10,8 @@ extension CompanyType {
             self = type
             return
         }
-        let name = ColumnPlaces.plainName(text)
-        guard let type = CompanyType.allCases.first(where: { ColumnPlaces.plainName($0.rawValue) == name }) else {
+        let name = text.listKey
+        guard let type = CompanyType.allCases.first(where: { $0.rawValue.listKey == name }) else {
             return nil
         }
         self = type

@@ -9,6 +9,12 @@ package struct ListReader<List: NumberingList> {
         /// All rows count, with their ranges expanded, because they are kept in memory.
         case rows(Int)
         case numbersInRanges(Int)
+
+        var count: Int {
+            switch self {
+            case .rows(let count), .numbersInRanges(let count): count
+            }
+        }
     }
 
     package let list: List
@@ -16,6 +22,9 @@ package struct ListReader<List: NumberingList> {
     /// How the rows so far were read.
     package private(set) var examples: ReadingExamples
     private let reader: NumberReader
+    /// Asking the list for these would copy them for each row.
+    private let places: ColumnPlaces
+    private let numbers: NumberColumns?
     private var limit: Limit
     private var count: Int = 0
     /// What is left of the current range.
@@ -37,23 +46,24 @@ package struct ListReader<List: NumberingList> {
             throw ListProblem.heading(error, line: rows.reader.headingLine ?? sample.first?.line ?? 1)
         }
         (blocks, reader) = (list as? CountryBlockList, mapping.reader)
+        (places, numbers) = (list.places, list.numberColumns)
         examples = ReadingExamples(columns: list.subjectColumns)
     }
 
-    /// Saves the work for examples, which another pass has collected.
+    /// Saves the work for examples that nobody will see.
     package mutating func dropExamples() { examples = ReadingExamples(columns: []) }
 
     /// Returns the next row, or `nil` at the end. A range has one row for each of its numbers.
     package mutating func next() throws -> CSVRecord? {
         if let record = range?.next() { return record }
         while var record = try rows.next() {
-            if Self.repeats(list.places.header, record) { continue }
+            if Self.repeats(places.header, record) { continue }
             list.complete(&record)
             let parts: (count: Int, rows: AnyIterator<CSVRecord>)? = parts(of: record)
             try admit(record, rangeSize: parts?.count)
             range = parts?.rows
             let first: CSVRecord = range?.next() ?? record
-            if examples.lacks(record), list.places.fits(first), let subject = list.subject(of: first, reader) {
+            if examples.lacks(record), places.fits(first), let subject = list.subject(of: first, reader) {
                 examples.add(record, as: subject, count: parts?.count ?? 1)
             }
             return first
@@ -64,8 +74,7 @@ package struct ListReader<List: NumberingList> {
     /// Returns a row for each number or block of a row that has several. The rows keep the line number.
     private func parts(of record: CSVRecord) -> (count: Int, rows: AnyIterator<CSVRecord>)? {
         if let parts = blocks?.parts(of: record) { return (parts.count, AnyIterator(parts.makeIterator())) }
-        guard let numbers = list.numberColumns, record.problem == nil, list.places.fits(record),
-            let ranges = numbers.ranges(in: record, list.places)
+        guard record.problem == nil, places.fits(record), let ranges = numbers?.ranges(in: record, places), let numbers
         else { return nil }
         let rows = ranges.joined().lazy.map { numbers.record(record, for: $0) }
         return (ranges.reduce(0) { $0 + $1.count }, AnyIterator(rows.makeIterator()))

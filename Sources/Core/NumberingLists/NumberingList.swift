@@ -101,7 +101,7 @@ extension NumberingList {
             columnsWithoutHeading: isChosen ? nil : columnsWithoutHeading,
             optionalColumnCount: optionalColumnCount
         ) { heading in
-            let name = ColumnPlaces.plainName(heading)
+            let name = heading.listKey
             return columnNames.contains(name) || Int(name) == nil && mapping.columns[name] != nil
                 || (isAboutNumbers && (NumberHeading.isLikely(name) || NumberParts.columnNames.contains(name)))
         }

@@ -53,7 +53,7 @@ public struct TableSketch: Sendable {
         columns = header.columns.indices.filter { place in
             place < Self.limit || doubts.contains { $0.place == place } || chosen[place] != nil
         }.compactMap { place in
-            let (heading, name) = (header.columns[place], ColumnPlaces.plainName(header.columns[place]))
+            let (heading, name) = (header.columns[place], header.columns[place].listKey)
             let doubt = doubts.first { $0.place == place }
             guard !name.isEmpty || doubt != nil || chosen[place] != nil else { return nil }
             // While one column stops the import, the others are still known by their own headings.
@@ -96,6 +96,6 @@ public struct TableSketch: Sendable {
     /// The different values of a column, in the order in which they first appear.
     private static func values(at place: Int, in records: ArraySlice<CSVRecord>) -> [String] {
         let values = records.compactMap { place < $0.fields.count ? String($0.fields[place].prefix(100)) : nil }
-        return Array(values.uniqued { ColumnPlaces.plainName($0) }.prefix(limit))
+        return Array(values.uniqued { $0.listKey }.prefix(limit))
     }
 }

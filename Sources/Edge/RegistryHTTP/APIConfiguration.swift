@@ -103,9 +103,14 @@ public struct APIConfiguration: Sendable {
         return configuration
     }
 
-    package var reader: NumberReader {
+    package var reader: NumberReader { readers() }
+
+    /// Makes readers with the plans of this moment, for work that goes on in several tasks.
+    var readers: @Sendable () -> NumberReader {
         let numbering = numbering()
-        return NumberReader(plans: numbering.plans, home: country ?? numbering.homePlan, isRecorded: isRecorded)
+        return { [plans = numbering.plans, home = country ?? numbering.homePlan, isRecorded] in
+            NumberReader(plans: plans, home: home, isRecorded: isRecorded)
+        }
     }
 }
 

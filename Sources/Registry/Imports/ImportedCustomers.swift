@@ -44,19 +44,21 @@ struct ImportedCustomers {
         guard !listed.isEmpty, !lacksKey else { return }
         var intake = try await CustomerIntake(customers, request, isCaughtUp: isCaughtUp)
         await intake.confirm(listed.compactMap { rows[$0].customer })
+        described.reserveCapacity(listed.count)
+        updates.reserveCapacity(listed.count)
         var strangers: [Int: CustomerRecord] = [:]
         var lost: [CustomerID: [ListedCustomer]] = [:]
         owners = await presentCustomers(listed.compactMap { present[$0] })
         var recognized: (row: Int, id: CustomerID)?
         for place in listed {
-            let row: NumberImportRow = rows[place]
             // A customer's rows usually follow each other.
-            if let (last, id) = recognized, present[place] == id, row.customer == rows[last].customer,
-                row.keepsCustomer == rows[last].keepsCustomer
+            if let (last, id) = recognized, present[place] == id, rows[place].customer == rows[last].customer,
+                rows[place].keepsCustomer == rows[last].keepsCustomer
             {
-                described[row.line] = .success(id)
+                described[rows[place].line] = .success(id)
                 continue
             }
+            let row: NumberImportRow = rows[place]
             guard let customer = row.customer, let owner = present[place].flatMap({ owners[$0] }) else { continue }
             if owner.name.isSealed {
                 refused[row.line] = records.refusal(ofReading: owner.name)
@@ -68,12 +70,13 @@ struct ImportedCustomers {
             }
         }
         for (id, rows) in lost.sorted(by: { $0.key.code < $1.key.code }) { intake.restore(id, from: rows) }
-        for row in listed.lazy.map({ rows[$0] }) {
-            guard let customer = row.customer else { continue }
-            if !row.keepsCustomer, row.state != .aging { updates[row.line] = customer }
-            guard described[row.line] == nil else { continue }
-            described[row.line] = await intake.id(of: customer, mayRename: !row.keepsCustomer).flatMap { id in
-                Self.typo(in: customer, id, replacing: strangers[row.line]).map { .failure($0) } ?? .success(id)
+        for place in listed {
+            let (line, mayRename): (Int, Bool) = (rows[place].line, !rows[place].keepsCustomer)
+            guard let customer = rows[place].customer else { continue }
+            if mayRename, rows[place].state != .aging { updates[line] = customer }
+            guard described[line] == nil else { continue }
+            described[line] = await intake.id(of: customer, mayRename: mayRename).flatMap { id in
+                Self.typo(in: customer, id, replacing: strangers[line]).map { .failure($0) } ?? .success(id)
             }
         }
         self.intake = intake
@@ -161,11 +164,16 @@ struct ImportedCustomers {
             else { return nil }
             return (row.line, row.command, id)
         }
+        // One accepted row is reason enough to add its customer.
+        var needed: Set<CustomerID> = []
         let doubtful = new.filter { row in
+            guard !needed.contains(row.id) else { return false }
             let known = records.local(row.command.key, as: NumberRecord.self)
             // Only a whole dry run tells whether the number would lose its route.
             if known?.record.reachability.isEmpty == false { return true }
-            return if case .refuse = row.command.decide(known?.record, known?.version ?? 0) { true } else { false }
+            if case .refuse = row.command.decide(known?.record, known?.version ?? 0) { return true }
+            needed.insert(row.id)
+            return false
         }
         var stopped: [Int: ImportReport.Reason] = [:]
         for (row, answer) in zip(doubtful, doubtful.isEmpty ? [] : await records.dryRun(doubtful.map(\.command))) {

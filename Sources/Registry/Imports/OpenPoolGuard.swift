@@ -37,12 +37,17 @@ struct OpenPoolGuard {
     {
         var facts: [BlockPrefix: CodeFacts] = [:]
         var doubts: Set<RegisterKey> = []
-        for row in rows {
-            guard let ocn = row.ocn ?? caller.ocn,
-                await bars(row.number, facts: numbers.facts(about: row.number, knowing: &facts), for: ocn),
-                records.stored.local(RegisterKeys.key(row.number)) == nil
-            else { continue }
-            doubts.formUnion(records.tables.blockKeys(of: row.number))
+        var free: (block: BlockPrefix?, ocn: OCN?) = (nil, nil)
+        for index in rows.indices {
+            let (number, carrier): (TelephoneNumber, OCN?) = (rows[index].number, rows[index].ocn ?? caller.ocn)
+            let block: BlockPrefix? = BlockPrefix.thousandsBlock(of: number)
+            guard let ocn = carrier, block == nil || (block, ocn) != free else { continue }
+            guard await bars(number, facts: numbers.facts(about: number, knowing: &facts), for: ocn) else {
+                free = (block, ocn)
+                continue
+            }
+            guard records.stored.local(RegisterKeys.key(number)) == nil else { continue }
+            doubts.formUnion(records.tables.blockKeys(of: number))
         }
         return doubts
     }

@@ -19,7 +19,7 @@ extension Orders {
         var pool = OpenPoolGuard(records)
         let poolDoubts = await pool.doubts(about: rows, of: request.caller, numbers)
         let doubts = numbers.doubts(
-            about: rows.lazy.map { ($0.number, $0.ocn ?? request.caller.ocn) },
+            about: rows.indices.lazy.map { (rows[$0].number, rows[$0].ocn ?? request.caller.ocn) },
             rows.compactMap(\.changes.alternativeProvider)
         )
         return try await records.deciding(confirming: doubts.union(poolDoubts)) { () async throws(RequestFailure) in

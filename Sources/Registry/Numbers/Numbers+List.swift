@@ -38,7 +38,11 @@ extension Numbers {
                     return page
                 }
                 last = candidate.cursor
-                guard let found = await record(candidate, query), query.admits(found.record, at: instant),
+                var stood: Versioned<NumberRecord>? = candidate.record
+                if let time = query.asOf, stood?.record.updatedAt ?? .latest > time {
+                    stood = try? await standing(at: time, of: RegisterKeys.key(candidate.cursor.number))
+                }
+                guard let found = stood, query.admits(found.record, at: instant),
                     digits.isEmpty || found.record.number.digits.hasPrefix(digits),
                     isFirst(candidate, found.record, search.source),
                     !query.lacksRoute || routes.lacksRoute(found.record)
@@ -164,16 +168,6 @@ extension Numbers {
     ) -> Bool {
         guard case .words(_, let key) = source else { return true }
         return SearchWords.words(of: NumberListing(record)).first { $0.starts(with: key) } == candidate.cursor.word
-    }
-
-    private func record(
-        _ candidate: HoldingsSearch.Candidate,
-        _ query: HoldingsQuery
-    ) async -> Versioned<NumberRecord>? {
-        let present = candidate.record
-        guard let time = query.asOf else { return present }
-        if let present, present.record.updatedAt <= time { return present }
-        return try? await standing(at: time, of: RegisterKeys.key(candidate.cursor.number))
     }
 }
 

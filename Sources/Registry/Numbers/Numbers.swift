@@ -179,7 +179,7 @@ public final class Numbers: Sendable {
     package func cell(of field: NumberField, _ entry: Versioned<NumberRecord>, for caller: Caller?, now: Timestamp)
         -> String
     {
-        // Most cells are empty, whoever reads them.
+        // Most cells are empty for every reader.
         guard let text = text(of: field, entry, for: caller, now: now) else { return "" }
         return field.isVisible(to: caller, in: entry.record)
             ? text : entry.record.placeholder(for: field, shownTo: caller)

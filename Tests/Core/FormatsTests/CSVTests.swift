@@ -28,7 +28,6 @@ struct CSVTests {
             ]
         )
         #expect(records.map(\.line) == [1, 2, 3, 5, 6])
-        #expect(records.map(\.isTerminated) == [true, true, true, true, false])
         #expect(records.allSatisfy { $0.problem == nil })
     }
 
@@ -37,7 +36,7 @@ struct CSVTests {
         let text = "a , b,\t c \n \"1,2\" , \" x \" ,\"y\"\t\n   \n"
         let records = CSVTests.records(text, piece: piece)
         #expect(records.map(\.fields) == [["a", "b", "c"], ["1,2", " x ", "y"], [""]])
-        #expect(records.last?.isBlank == true)
+        #expect(records.last?.fields == [""] && records.last?.problem == nil)
     }
 
     @Test("Every short text parses the same in one piece and byte by byte")

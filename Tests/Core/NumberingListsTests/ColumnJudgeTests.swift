@@ -134,7 +134,8 @@ struct ColumnJudgeTests {
         mapping.addsCustomers = true
         let text = Self.table("Account Number,Company Name,Email|91,Florist,a@florist.example")
         let table = try ListTable<NumberList>(Array(text.utf8), mapping: mapping)
-        #expect(try table.list.entry(table.records[0])?.customer == [.name: "Florist", .reference: "91"])
+        let cells = try table.list.entry(table.records[0])?.customer
+        #expect(cells?.name == "Florist" && cells?.reference == "91" && cells?.mail == nil)
         #expect(try Self.verdict(text, addsCustomers: true) == .stops)
         #expect(try Self.verdict(Self.table("Account No|91"), addsCustomers: true) == .loads)
         #expect(try Self.verdict(Self.table("Account No,Asiakas|91,Sample Florist"), addsCustomers: true) == .stops)

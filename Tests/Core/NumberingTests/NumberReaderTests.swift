@@ -49,6 +49,10 @@ struct NumberReaderTests {
         for _ in 0..<200 {
             let text = prefix + String(Int.random(in: 0...9_999_999_999, using: &random) + 10_000_000_000).dropFirst()
             #expect((try? read(text)) == (try? read(text + " ")), "\(text), replay with seed \(seed)")
+            let (area, code, line) = (text.suffix(10).prefix(3), text.suffix(7).prefix(3), text.suffix(4))
+            for grouped in ["\(area)-\(code)-\(line)", "(\(area)) \(code)-\(line)"] {
+                #expect((try? read(grouped)) == (try? read(grouped + " ")), "\(grouped), replay with seed \(seed)")
+            }
         }
     }
 

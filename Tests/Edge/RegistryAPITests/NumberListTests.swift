@@ -35,6 +35,30 @@ struct NumberListTests {
         #expect(try await api.ask(.post, "/v1/orders", as: token, large).status == 422)
     }
 
+    @Test("A lookup as CSV has the rows of one as JSON, and no formula")
+    func lookUpAsCSV() async throws {
+        let api = try await APIFixture()
+        try await load("number,type\n2122200101,voip", api)
+        let asked = #""numbers": ["212-220-0101", "+12122200102", "+12129110000", "=1+1"], "since": "2020-01-01""#
+        let json = try await api.must(.post, "/v1/numbers/lookup", as: api.core.telnyxToken, "{\(asked)}")
+        let csv = try await api.must(
+            .post,
+            "/v1/numbers/lookup",
+            as: api.core.telnyxToken,
+            #"{\#(asked), "csv": true}"#
+        )
+        var (reader, rows) = (CSVReader(), [[String]]())
+        reader.read(Array(csv.text.utf8)) { rows.append($0.fields) }
+        #expect(rows[0] == ["number", "state", "ocn", "assignee", "type", "obstacles", "disconnected", "detail"])
+        let wanted = json["items"]?.elements?.map { item in
+            rows[0].map { item[$0]?.text ?? item[$0]?.elements?.compactMap(\.text).joined(separator: ", ") ?? "" }
+        }
+        #expect(Array(rows.dropFirst()) == wanted && rows[1].prefix(3) == ["+12122200101", "assigned", "9104"])
+        #expect(
+            csv.text.contains("\n'=1+1,") && csv.headers.contains { $0.name.rawName == "E164-Count" && $0.value == "2" }
+        )
+    }
+
     @Test("A dry run of an import lists old and new values and writes nothing")
     func dryRun() async throws {
         let api = try await APIFixture()

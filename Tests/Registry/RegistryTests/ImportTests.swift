@@ -145,7 +145,7 @@ struct ImportTests {
             let (first, second) = (try rows(cases.map { ($0.0, "ONE") }), try rows(cases.map { ($0.1, $0.2) }))
             let (own, rival) = (fixture.verizonCaller, fixture.telnyxCaller)
             var result: [String] = []
-            // The second file is retried, sent anew, and sent by a rival who must not learn that it matches.
+            // The second file is retried, sent as a new request, and sent by a rival who must not learn that it matches.
             for (id, caller) in [("a", own), ("b", own), ("b", own), ("c", own), ("d", rival)] {
                 let report = try await fixture.registry.orders.importNumbers(
                     id == "a" ? first : second,

@@ -130,7 +130,7 @@ package struct CSVReader: Sendable {
         // Some exports still end with the end-of-file mark of MS-DOS.
         guard !raw.isEmpty, raw != [0x1A] else { return }
         endField()
-        endRecord(isTerminated: false, body)
+        endRecord(body)
     }
 
     private mutating func take(_ byte: UInt8, _ body: (CSVRecord) -> Void) {
@@ -162,7 +162,7 @@ package struct CSVReader: Sendable {
         case 0x0A, 0x0D:
             line += 1
             endField()
-            endRecord(isTerminated: true, body)
+            endRecord(body)
         case UInt8(ascii: "\"") where state == .plain && canBeginQuotes:
             text.removeSubrange((ends.last ?? 0)...)
             state = .quoted
@@ -201,7 +201,7 @@ package struct CSVReader: Sendable {
         state = .plain
     }
 
-    private mutating func endRecord(isTerminated: Bool, _ body: (CSVRecord) -> Void) {
+    private mutating func endRecord(_ body: (CSVRecord) -> Void) {
         var fields: [String] = []
         fields.reserveCapacity(ends.count)
         var start = 0
@@ -215,7 +215,7 @@ package struct CSVReader: Sendable {
             }
             start = end
         }
-        body(CSVRecord(line: startLine, fields: fields, problem: problem, isTerminated: isTerminated))
+        body(CSVRecord(line: startLine, fields: fields, problem: problem))
         startRecord()
     }
 
@@ -246,7 +246,7 @@ package struct CSVReader: Sendable {
             }
             problem = reason
             endField()
-            endRecord(isTerminated: false, body)
+            endRecord(body)
             return
         }
         line = startLine + 1

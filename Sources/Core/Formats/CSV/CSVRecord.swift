@@ -5,21 +5,15 @@ package struct CSVRecord: Hashable, Sendable {
     package var fields: [String]
     /// The syntax error, or `nil` if the record is well formed.
     package var problem: CSVProblem?
-    /// Whether the record ends with a line break. Only the last record of the input can lack a line break.
-    package var isTerminated: Bool
 
-    package init(line: Int, fields: [String], problem: CSVProblem? = nil, isTerminated: Bool = true) {
+    package init(line: Int, fields: [String], problem: CSVProblem? = nil) {
         self.line = line
         self.fields = fields
         self.problem = problem
-        self.isTerminated = isTerminated
     }
 
     /// Roughly how many bytes of memory the record takes.
     package var size: Int { fields.reduce(0) { $0 + 16 + $1.utf8.count } }
-
-    /// Whether the line is blank. Consumers skip blank lines.
-    package var isBlank: Bool { fields.count == 1 && fields[0].isEmpty && problem == nil }
 
     /// Whether every field is empty, as in the rows that spreadsheets often export below a table.
     package var isEmpty: Bool { problem == nil && fields.allSatisfy(\.isEmpty) }

@@ -58,7 +58,8 @@ package struct CSVWriter: Sendable {
     }
 
     private static func needsQuotes(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
-        for index in text.indices {
+        // Of the bytes above the comma, only the semicolon matters.
+        for index in text.indices where text[index] <= 0x2C || text[index] == 0x3B {
             switch text[index] {
             case 0x22, 0x2C, 0x0A, 0x0D: return true
             // A spreadsheet that also splits at semicolons and tabs would find a formula inside the cell.

@@ -3,11 +3,13 @@ extension [UInt8] {
     package func contains(run: [UInt8]) -> Bool {
         guard let first = run.first else { return true }
         guard count >= run.count else { return false }
-        for start in 0...(count - run.count) where self[start] == first {
-            var length = 1
-            while length < run.count, self[start + length] == run[length] { length += 1 }
-            if length == run.count { return true }
+        return withUnsafeBufferPointer { bytes in
+            for start in 0...(bytes.count - run.count) where bytes[start] == first {
+                var length = 1
+                while length < run.count, bytes[start + length] == run[length] { length += 1 }
+                if length == run.count { return true }
+            }
+            return false
         }
-        return false
     }
 }

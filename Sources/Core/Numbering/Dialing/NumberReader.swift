@@ -1,3 +1,5 @@
+import Algorithms
+
 /// Reads telephone numbers as people and switches write them. Nodes, route servers and commands all use this reader.
 ///
 /// It checks only the notation. `NumberingPolicy` decides whether a number can be allocated.
@@ -54,10 +56,20 @@ package struct NumberReader {
     /// The fast path, for texts without punctuation.
     private func plain(_ text: String) -> TelephoneNumber? {
         if let number = TelephoneNumber(e164: text) { return number.nanp != nil || isPlanned(number) ? number : nil }
-        guard home?.code == 1, let number = TelephoneNumber(digits: text.utf8.count == 10 ? "1" + text : text) else {
-            return nil
+        guard home?.code == 1 else { return nil }
+        let isNational: Bool = Self.nationalShapes.contains { shape in
+            shape.count == text.utf8.count
+                && shape.elementsEqual(text.utf8) { $0 == UInt8(ascii: "9") ? FieldText.isDigit($1) : $0 == $1 }
         }
-        return number.nanp?.areaCode ?? 0 >= 200 ? number : nil
+        let number: TelephoneNumber? =
+            isNational
+            ? TelephoneNumber(utf8: chain("1".utf8, text.utf8.lazy.filter(FieldText.isDigit)))
+            : TelephoneNumber(digits: text)
+        return number?.nanp?.areaCode ?? 0 >= 200 ? number : nil
+    }
+
+    private static let nationalShapes: [[UInt8]] = ["9999999999", "999-999-9999", "(999) 999-9999"].map {
+        Array($0.utf8)
     }
 
     private func number(_ written: NumberText) throws(PhoneNumberError) -> TelephoneNumber {

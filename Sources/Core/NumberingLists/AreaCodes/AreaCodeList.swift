@@ -113,7 +113,7 @@ public struct AreaCodeList: NumberingList {
 
     private func kind(_ record: CSVRecord) throws(FieldError) -> AreaCodeKind? {
         guard let kind else { return nil }
-        switch ColumnPlaces.plainName(places.word(kind, record)) {
+        switch places.word(kind, record).listKey {
         case "": return nil
         case "g", "geographic": return .geographic
         case "n", "nongeographic": return .nongeographic

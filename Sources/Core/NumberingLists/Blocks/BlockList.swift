@@ -120,7 +120,7 @@ public struct BlockList: NumberingList {
     /// would be imported as entire CO codes.
     private static func checkForBlocks(_ columns: [String]) throws(FieldError) {
         for column in columns {
-            let name = ColumnPlaces.plainName(column)
+            let name = column.listKey
             // A column about pooling only indicates whether a CO code is divided into blocks, so it can't hold the
             // block digit.
             guard !name.contains("pool"), ["block", "blk", "thousand", "nxxx"].contains(where: name.contains) else {

@@ -1,3 +1,5 @@
+import Numbering
+
 /// Whether a CO code or block is assigned, according to a list's status column.
 ///
 /// Sources: NANPA, central office code and thousands-block assignment records; Canadian Numbering Administrator, CO
@@ -15,7 +17,7 @@ enum BlockStatus {
         case "", "AS": self = .held
         case "UA", "AV": self = .notHeld
         default:
-            let word = ColumnPlaces.plainName(text)
+            let word = text.listKey
             if Self.heldWords.contains(word) {
                 self = .held
             } else if Self.freeWords.contains(word) {

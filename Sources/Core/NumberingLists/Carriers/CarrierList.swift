@@ -42,7 +42,7 @@ public struct CarrierList: NumberingList {
         ocn = try places.require(Self.ocnNames, as: "ocn")
         company = try places.require(Self.companyNames, as: "company")
         // In a list of CO codes, the state, status and LRN describe the code rather than its holder.
-        let isOfCodes = places.unused.contains { ["npa", "nxx", "npanxx"].contains(ColumnPlaces.plainName($0)) }
+        let isOfCodes = places.unused.contains { ["npa", "nxx", "npanxx"].contains($0.listKey) }
         state = isOfCodes ? nil : try places.take(Self.stateNames)
         type = try places.take(Self.typeNames)
         status = isOfCodes ? nil : try places.take(Self.statusNames)

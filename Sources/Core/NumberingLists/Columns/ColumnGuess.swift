@@ -14,7 +14,7 @@ struct ColumnGuess {
 
     /// The user's mapping together with the guesses.
     var mapping: ColumnMapping {
-        var mapping = given.adding(guesses: fields.map { (names[$0.key], ColumnPlaces.plainName($0.value)) })
+        var mapping = given.adding(guesses: fields.map { (names[$0.key], $0.value.listKey) })
         mapping.unread.subtract(fields.keys)
         return mapping
     }
@@ -22,7 +22,7 @@ struct ColumnGuess {
     /// Makes the guesses on which heading and cells agree, which are safe even if nobody reviews them.
     init<List: NumberingList>(_ header: CSVHeader, _ records: [CSVRecord], _ given: ColumnMapping, for _: List.Type) {
         (self.header, self.given, chosen) = (header, given, given.fields(in: header))
-        names = header.columns.map(ColumnPlaces.plainName)
+        names = header.columns.map(\.listKey)
         rows = records.prefix(TableRows.sampleSize)
         guard List.isAboutNumbers else { return }
         if let place = numberColumn() { fields[place] = NumberField.number.name }
@@ -72,9 +72,9 @@ struct ColumnGuess {
         }
         var used = (try? List(header, mapping: mapping))?.targets ?? [:]
         if used.isEmpty { for place in open.prefix(100) { used[place] = List.field(of: header.columns[place]) } }
-        let taken = Set(used.values.map(ColumnPlaces.plainName)).union(given.columns.values)
+        let taken = Set(used.values.map(\.listKey)).union(given.columns.values)
         for field in [NumberField.state, .type, .locationZIP, .customer, .cnam, .notes]
-        where List.targets.contains(field.name) && !taken.contains(ColumnPlaces.plainName(field.name)) {
+        where List.targets.contains(field.name) && !taken.contains(field.name.listKey) {
             let places = open.filter { used[$0] == nil && suits(field, $0) }
             if places.count == 1 { fields[places[0]] = field.name }
         }

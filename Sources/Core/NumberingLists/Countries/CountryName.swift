@@ -12,13 +12,13 @@ enum CountryName {
     ) { first, _ in first }
 
     /// Returns the ISO 3166-1 code, or `nil` if the name is not recognized.
-    static func code(of name: String) -> String? { regions[ColumnPlaces.plainName(name)] }
+    static func code(of name: String) -> String? { regions[name.listKey] }
 
     /// Reads `44`, `+44`, `0044`, `GB`, `GBR`, `Royaume-Uni`, or several of those that agree, as in `UK (+44)`.
     static func callingCode(in cell: String) -> UInt16? {
         guard !cell.contains(".") || cell.contains(where: \.isLetter) else { return nil }
-        if let code = callingCode(ofKey: ColumnPlaces.plainName(cell)) { return code }
-        let keys = cell.split(separator: "(").flatMap { ColumnPlaces.plainName(String($0)).chunked(on: \.isNumber) }
+        if let code = callingCode(ofKey: cell.listKey) { return code }
+        let keys = cell.split(separator: "(").flatMap { String($0).listKey.chunked(on: \.isNumber) }
         let codes: Set<UInt16?> = Set(keys.map { callingCode(ofKey: String($1)) })
         return codes.count == 1 ? codes.first ?? nil : nil
     }

@@ -42,7 +42,7 @@ struct CountryColumns: Hashable, Sendable {
         let areas: [Int] = places.find(Self.areaNames)
         // Beside a street, a plain `Country` may be part of the customer's address, so the judge asks about it.
         let hasAddress: Bool = places.header.columns.contains { ColumnHeading($0).isStreet }
-        countries = places.header.columns.map(ColumnPlaces.plainName).enumerated().filter { place, name in
+        countries = places.header.columns.map(\.listKey).enumerated().filter { place, name in
             if mapped[place] == Self.target, !isCustom { return true }
             guard mapped[place] != ColumnMapping.ignore else { return false }
             if names.contains(name) || name == "cc" && !areas.isEmpty { return true }

@@ -8,8 +8,8 @@ package struct CustomerCells: Hashable, Sendable {
     /// The cell for the number's `customer` field.
     package var own: String?
     package var name: String?
-    var reference: String?
-    var mail: String?
+    package var reference: String?
+    package var mail: String?
 
     package static let none: CustomerCells = CustomerCells()
 

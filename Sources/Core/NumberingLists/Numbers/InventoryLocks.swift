@@ -9,8 +9,8 @@ enum InventoryLocks {
         if let isLocked = YesOrNo.read(text) { return isLocked ? .carrierPort : [] }
         var locks: NumberLocks = []
         for name in text.split(whereSeparator: { ",;| ".contains($0) }) {
-            let word = ColumnPlaces.plainName(String(name))
-            guard let lock = NumberLocks.named.first(where: { ColumnPlaces.plainName($0.name) == word })?.lock else {
+            let word = String(name).listKey
+            guard let lock = NumberLocks.named.first(where: { $0.name.listKey == word })?.lock else {
                 return nil
             }
             locks.insert(lock)
@@ -22,7 +22,7 @@ enum InventoryLocks {
 /// Parses the common spellings of a Boolean value in tables.
 enum YesOrNo {
     static func read(_ text: String) -> Bool? {
-        switch ColumnPlaces.plainName(text) {
+        switch text.listKey {
         case "yes", "y", "true", "t", "1", "locked", "ported": true
         case "no", "n", "false", "f", "0", "unlocked", "none", "notported": false
         default: nil

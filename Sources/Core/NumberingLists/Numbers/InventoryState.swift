@@ -23,7 +23,7 @@ enum InventoryState {
 
     /// Parses a status, or returns `nil` if it is not recognized.
     init?(_ text: String) {
-        guard let state = Self.byWord[ColumnPlaces.plainName(text)] else { return nil }
+        guard let state = Self.byWord[text.listKey] else { return nil }
         self = state
     }
 

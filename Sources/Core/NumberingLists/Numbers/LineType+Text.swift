@@ -18,7 +18,7 @@ extension LineType {
             self = type
             return
         }
-        let word = ColumnPlaces.plainName(text)
+        let word = text.listKey
         guard let type = LineType(rawValue: word) ?? Self.words.first(where: { $0.value.contains(word) })?.key else {
             return nil
         }

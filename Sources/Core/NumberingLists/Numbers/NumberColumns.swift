@@ -59,7 +59,7 @@ public struct NumberColumns: Hashable, Sendable {
         if number == nil { number = try places.take(NumberParts.lastNames(places)) }
         guard let number else { return nil }
         first = number
-        if ColumnPlaces.plainName(places.name(number)) == NumberHeading.destination {
+        if places.name(number).listKey == NumberHeading.destination {
             direction = places.find(["destinationtype"]).first
         }
         parts = NumberParts(before: number, &places)

@@ -60,7 +60,7 @@ public struct NumberGrid: Sendable {
                     && row.fields.contains { CellWords.isWords($0) && CountryName.callingCode(in: $0) != nil }
             (numberRows, mostInRow) = (numberRows + 1, max(mostInRow, places.count))
         }
-        let (headings, names) = (header.written, header.columns.map(ColumnPlaces.plainName))
+        let (headings, names) = (header.written, header.columns.map(\.listKey))
         columns = examples.sorted { $0.key < $1.key }.prefix(20).map { place, example in
             let isNamed =
                 place < names.count && CellWords.isWords(names[place]) && names.count { $0 == names[place] } == 1
@@ -82,7 +82,7 @@ public struct NumberGrid: Sendable {
         let mapped: [Int: String] = mapping.fields(in: header)
         let left = columns.filter { mapped[$0.position - 1] == nil }
         guard left.count == 1, 2 * counts[left[0].position - 1, default: 0] > rowCount,
-            !NumberHeading.isOtherParty(ColumnPlaces.plainName(left[0].name))
+            !NumberHeading.isOtherParty(left[0].name.listKey)
         else {
             throw .whichColumn(left)
         }

@@ -33,7 +33,7 @@ public struct NumberList: MappableList {
     ]
 
     static func names(_ field: NumberField) -> Set<String> {
-        (otherNames[field] ?? field.plain?.headings ?? []).union([ColumnPlaces.plainName(field.name)])
+        (otherNames[field] ?? field.plain?.headings ?? []).union([field.name.listKey])
     }
 
     public let places: ColumnPlaces

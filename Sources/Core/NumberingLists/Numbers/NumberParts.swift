@@ -1,4 +1,5 @@
 import Formats
+import Numbering
 
 /// The columns that have the area code and CO code of a number which is spread over several columns, as in `cc,ac,sn`.
 struct NumberParts: Hashable, Sendable {
@@ -27,7 +28,7 @@ struct NumberParts: Hashable, Sendable {
 
     /// Finds the columns that belong to the number column at `last`, and marks them as used.
     init?(before last: Int, _ places: inout ColumnPlaces) {
-        let name = ColumnPlaces.plainName(places.name(last))
+        let name = places.name(last).listKey
         guard let layout = Self.layouts.first(where: { $0.last.contains(name) }) else { return nil }
         (self.places, countryNames) = (layout.middle.compactMap { places.takeFirst($0) }, layout.country)
     }

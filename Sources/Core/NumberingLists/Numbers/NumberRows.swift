@@ -72,10 +72,13 @@ package struct NumberRows {
     }
 
     /// Reads a table to its end and starts again, because the last row can raise a doubt or have an invalid byte.
+    /// Such a list has no preview, and collects no examples.
     package mutating func checkAhead() throws {
         guard table != nil else { return }
+        table?.dropExamples()
         while try nextRecord() != nil {}
         try openTable()
+        table?.dropExamples()
         survey = nil
     }
 
@@ -104,13 +107,5 @@ package struct NumberRows {
         }
         if let doubts = survey?.doubts, !doubts.isEmpty { throw Problem.doubts(doubts) }
         return nil
-    }
-}
-
-extension ListReader.Limit {
-    fileprivate var count: Int {
-        switch self {
-        case .rows(let count), .numbersInRanges(let count): count
-        }
     }
 }

@@ -108,7 +108,7 @@ public struct RoutedNumbers: Sendable {
         let rows = NumberTexts.rows(of: text)
         for row in rows.prefix(while: { !$0.cells.contains(where: NumberTexts.isNumber) }) {
             let names = NumberList.names(.routingNumber)
-            if let heading = row.cells.first(where: { names.contains(ColumnPlaces.plainName($0)) }) {
+            if let heading = row.cells.first(where: { names.contains($0.listKey) }) {
                 throw .invalid(RoutingColumns.notNumbers(heading), line: row.line)
             }
         }
@@ -142,7 +142,7 @@ struct RoutingColumns {
         reader = mapping.reader
         numberPlaces = Set((list.numberColumns?.targets ?? [:]).keys)
         for (place, heading) in list.places.header.written.enumerated() where numberPlaces.contains(place) {
-            let isLRN = ColumnPlaces.plainName(heading).hasAny(of: Array(NumberList.names(.routingNumber)))
+            let isLRN = heading.listKey.hasAny(of: Array(NumberList.names(.routingNumber)))
             if isLRN { throw Self.notNumbers(heading) }
         }
         places = try ColumnPlaces(

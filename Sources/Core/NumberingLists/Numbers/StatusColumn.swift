@@ -39,13 +39,13 @@ struct StatusColumn: Sendable {
         if places.isKazoo, ["port_in", "discovery", "deleted"].contains(word) { return .notHeld }
         let state = InventoryState(word) ?? Self.state(answering: word, under: places.name(place))
         if !knowsHolds, case .held(.reserved, _)? = state, ["held", "onhold"].contains(word.listKey) { return nil }
-        guard case .notHeld? = state, ColumnPlaces.plainName(word) == "unassigned" else { return state }
+        guard case .notHeld? = state, word.listKey == "unassigned" else { return state }
         // In Microsoft Teams, an unassigned number has no user, but it is still the company's.
         if let activation {
-            let isActivated = ColumnPlaces.plainName(places.wordIfPresent(activation, record)) == "activated"
+            let isActivated = places.wordIfPresent(activation, record).listKey == "activated"
             return isActivated ? .held(.assigned, isPorted: false) : nil
         }
-        return ColumnPlaces.plainName(places.name(place)).hasSuffix("assignmentstatus") ? nil : state
+        return places.name(place).listKey.hasSuffix("assignmentstatus") ? nil : state
     }
 
     /// Reads a yes or no under a heading such as `Suspended`. A no under `Active` doesn't say which state is meant.

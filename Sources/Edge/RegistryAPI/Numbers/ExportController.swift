@@ -13,6 +13,8 @@ struct ExportController: Controller {
 
     let registry: Registry
 
+    private static let pageBytes: Int = 1 << 20
+
     var routes: [Route] { [Route(API.v1.numbers.export, export)] }
 
     private func export(_ call: APIRequest, _ query: Model<API.NumberExportQuery>) async throws -> Reply<API.Unparsed> {
@@ -74,7 +76,7 @@ struct ExportController: Controller {
         _ columns: [Column],
         caller: Caller
     ) async throws -> Reply<API.Unparsed> {
-        var (holdings, page, csv, count) = (query, first, CSVWriter(), 0)
+        var (holdings, page, csv, count) = (query, first, CSVWriter(capacity: Self.pageBytes * 9 / 8), 0)
         if query.after == nil { csv.write(columns.map(\.name)) }
         // Wrapping the caller for each cell would copy it.
         let reader: Caller? = caller
@@ -86,7 +88,7 @@ struct ExportController: Controller {
                 csv.endLine()
             }
             count += page.items.count
-            guard let next = page.next, csv.bytes.count < 2 << 20, .now < deadline else { break }
+            guard let next = page.next, csv.bytes.count < Self.pageBytes, .now < deadline else { break }
             holdings.after = next
             page = try await numbers.list(holdings, caller: caller)
         }

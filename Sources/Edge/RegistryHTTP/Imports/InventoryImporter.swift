@@ -9,11 +9,14 @@ struct InventoryImporter: RowImporter {
     private let context: ImportContext
     /// The carrier of the rows that name none.
     private let ocn: OCN?
+    /// The NPAC has only +1 numbers, whatever the home country is.
+    private let readers: (own: @Sendable () -> NumberReader, npac: @Sendable () -> NumberReader)
     /// The line that counts, for each number that has several.
     private var chosen: [TelephoneNumber: Int] = [:]
 
     init(_ list: InventoryList, _ context: ImportContext, _ outcome: inout ImportOutcome, pass: @escaping Pass) throws {
         (self.context, ocn) = (context, context.settings.query.ocn)
+        readers = (context.configuration.readers, context.configuration.reading(in: .northAmerica).readers)
         var (listed, repeated) = (NumberBits(), NumberBits())
         try list.forEachEntry(in: pass) { entry, _ in
             if let number = try? number(of: entry), !listed.insert(number) { repeated.insert(number) }
@@ -33,8 +36,7 @@ struct InventoryImporter: RowImporter {
     }
 
     private func number(of entry: InventoryList.Entry) throws(FieldError) -> TelephoneNumber {
-        // The NPAC has only +1 numbers, whatever the home country is.
-        try context.configuration.reading(in: entry.entry.npac == nil ? nil : .northAmerica).listedNumber(entry.number)
+        try (entry.entry.npac == nil ? readers.own() : readers.npac()).listedNumber(entry.number)
     }
 
     func row(_ entry: InventoryList.Entry, line: Int) throws(FieldError) -> ComparedRow<InventoryRow> {

@@ -28,6 +28,7 @@ struct NumberImporter: RowImporter {
     private let options: Options
     private let now: Timestamp
     private let numbering: NumberingPolicy
+    private let reader: @Sendable () -> NumberReader
     private let isCaughtUp: Bool
     /// A row usually repeats most cells of the one before, and those need not be checked again.
     private var previous: (code: UInt16, changes: NumberChanges) = (0, .none)
@@ -39,7 +40,7 @@ struct NumberImporter: RowImporter {
         let query: Model<API.ImportQuery> = context.settings.query
         (self.context, now) = (context, context.registry.records.now)
         numbering = context.configuration.numbering()
-        let reader: NumberReader = context.configuration.reader
+        reader = context.configuration.readers
         options = Options(
             keepsBlank: query.blankCells == .keep,
             addsCustomers: query.addCustomers ?? false,
@@ -50,7 +51,7 @@ struct NumberImporter: RowImporter {
             fields: context.mapping.customFields.active
         )
         var count: Int = 0
-        comparison = try RowComparison(list, reader: reader, addsCustomers: options.addsCustomers, at: now) { body in
+        comparison = try RowComparison(list, reader: reader(), addsCustomers: options.addsCustomers, at: now) { body in
             try pass { record in
                 count += 1
                 body(record)
@@ -68,7 +69,7 @@ struct NumberImporter: RowImporter {
     }
 
     mutating func row(_ entry: NumberList.Entry, line: Int) throws(FieldError) -> ComparedRow<NumberImportRow> {
-        let number: TelephoneNumber = try context.configuration.listedNumber(entry.number)
+        let number: TelephoneNumber = try reader().listedNumber(entry.number)
         switch comparison.conflicts[number, line] {
         case .superseded: return .skip
         case .repeats(let line): return .reject(.duplicate(of: line))
@@ -169,14 +170,14 @@ struct NumberImporter: RowImporter {
     }
 }
 
-extension APIConfiguration {
+extension NumberReader {
     /// Parses a phone number from a CSV cell.
     func listedNumber(_ text: String) throws(FieldError) -> TelephoneNumber {
-        do throws(Problem) {
+        do throws(PhoneNumberError) {
             return try number(text)
         } catch {
             // Reword the error message so that it can be appended to a field validation message.
-            var reason = error.detail
+            var reason = Problem(error, in: text).detail
             if reason.hasSuffix(".") { reason.removeLast() }
             let rule = "must be a telephone number; " + reason.prefix(1).lowercased() + reason.dropFirst()
             throw FieldError(field: "number", value: text, rule: rule)

@@ -7,13 +7,13 @@ import RegistryContract
 extension APIConfiguration {
     package func number(_ text: String) throws(Problem) -> TelephoneNumber {
         if let number = NumberReader.canonical(text) { return number }
-        do throws(PhoneNumberError) { return try reader.number(text) } catch { throw Self.problem(text, error) }
+        do throws(PhoneNumberError) { return try reader.number(text) } catch { throw Problem(error, in: text) }
     }
 
     package func number(toLookUp text: String) throws(Problem) -> TelephoneNumber {
         if let number = NumberReader.canonical(text) { return number }
         do throws(PhoneNumberError) { return try reader.number(toLookUp: text) } catch {
-            throw Self.problem(text, error)
+            throw Problem(error, in: text)
         }
     }
 
@@ -49,12 +49,14 @@ extension APIConfiguration {
         guard let texts else { return nil }
         return try expanded(texts, limit: limit).map { (text) throws(Problem) in try number(text) }
     }
+}
 
-    private static func problem(_ text: String, _ error: PhoneNumberError) -> Problem {
+extension Problem {
+    init(_ error: PhoneNumberError, in text: String) {
         let value = FieldError(field: "number", value: text, rule: "").value
-        return Problem(
+        self.init(
             .number,
-            explanation(of: text, error),
+            Self.explanation(of: text, error),
             [.init("field", "number"), .init("value", .string(value))]
         )
     }

@@ -38,11 +38,10 @@ package enum LookUp {
         numbers: Numbers,
         configuration: APIConfiguration
     ) async throws(Problem) -> [Row] {
+        let reader: NumberReader = configuration.reader
         let read = texts.map { text -> Result<TelephoneNumber, Problem> in
-            do throws(Problem) {
-                return .success(try configuration.number(toLookUp: text))
-            } catch {
-                return .failure(error)
+            Result { () throws(PhoneNumberError) in try reader.number(toLookUp: text) }.mapError {
+                Problem($0, in: text)
             }
         }
         let known = read.compactMap { try? $0.get() }

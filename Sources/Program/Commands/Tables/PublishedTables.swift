@@ -41,7 +41,7 @@ public enum PublishedTables {
         var writer = CSVWriter()
         guard let header = records.first?.fields, let country = header.firstIndex(of: "country") else { return [] }
         writer.write(header)
-        for record in records.dropFirst() where !record.isBlank {
+        for record in records.dropFirst() where !record.isEmpty {
             let name = record.fields[country]
             if name.isEmpty || countries.contains(name) { writer.write(record.fields) }
         }
@@ -52,7 +52,7 @@ public enum PublishedTables {
     public static func rows(_ table: String) -> [[String: String]] {
         let records = records(table)
         guard let header = records.first?.fields else { return [] }
-        return records.dropFirst().filter { !$0.isBlank }.map { record in
+        return records.dropFirst().filter { !$0.isEmpty }.map { record in
             Dictionary(zip(header, record.fields).filter { !$0.1.isEmpty }) { first, _ in first }
         }
     }

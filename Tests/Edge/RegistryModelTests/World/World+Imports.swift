@@ -1,4 +1,5 @@
 import Formats
+import HTTPTypes
 import Testing
 
 /// Sends a file through `/v1/imports`. The oracle judges the job as it would the route that waits for it.
