@@ -106,7 +106,14 @@ struct ImportedCustomers {
         let changes = row.changes.imported(by: request.caller, for: ocn)
         switch id(in: row, at: ocn) {
         case nil: return changes
-        case .success(let id): return changes.naming(id)
+        case .success(let id):
+            if let time = row.previewedAt, let customer = updates[row.line], intake?.missing[id] == nil,
+                let stored = owners[id] ?? customers.local(id)?.record, stored.updatedAt > time,
+                stored.provenance.requestID != request.id, CustomerChange(stored, toMatch: customer) != nil
+            {
+                throw NumberImportRow.notPreviewed(.customer)
+            }
+            return changes.naming(id)
         case .failure(let error):
             guard row.state == .aging || records.isRetry(request, on: row.number) else { throw .field(error) }
             return changes.naming(nil)

@@ -86,6 +86,9 @@ final class ImportedRow: Sendable {
         if !isContinued, let current, let seen = row.version, seen < version, undoesChange(from: current, to: last) {
             return .refuse(.field(FieldError(field: NumberField.version.name, value: "\(seen)", rule: Self.outdated)))
         }
+        if !isContinued, let current, current.updatedAt > row.previewedAt ?? .latest {
+            return .refuse(NumberImportRow.notPreviewed(.number))
+        }
         progress.withLock { progress in
             progress.hasNextStep = !isDryRun && versions.count > 1
             progress.lacksCustomer = last.lacksCustomer

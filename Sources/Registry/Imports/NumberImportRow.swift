@@ -24,6 +24,12 @@ public struct NumberImportRow: Sendable {
     package var disconnectedAt: Timestamp?
     /// The version of the number that the row was exported from.
     package var version: UInt64?
+    /// When the preview began that the user has confirmed. The row must not overwrite what that could not show.
+    package var previewedAt: Timestamp?
+
+    static func notPreviewed(_ field: NumberField) -> Refusal {
+        .field(FieldError(field: field.name, value: "", rule: "has changed since the preview; import the row again"))
+    }
 
     /// Whether the row has a private value, or says more about its customer than the ID.
     var needsCompanyKey: Bool {

@@ -4,6 +4,7 @@ import HTTPTypes
 import Numbering
 import Paxos
 import Registry
+import RegistryContract
 import RegistryHTTP
 import RegistryTestSupport
 import Testing
@@ -169,6 +170,39 @@ struct ImportJobTests {
         #expect(try await api.ask(.get, path(job) + "/rejected", as: core.verizonToken).status == 404)
         #expect(try await api.ask(.post, path(preview) + "/confirm", as: core.verizonToken).status == 404)
         #expect(jobs.fileCount == 0)
+    }
+
+    @Test("A confirmed preview overwrites no number, customer or mapping that has changed since")
+    func outdatedPreview() async throws {
+        let (header, query) = (
+            "number,cnam,customer_name,customer_reference,status\n", "kind=numbers&addCustomers=true"
+        )
+        _ = try await run(header + "2122200900,OLD,Acme,1,active\n2122200901,OLD,Bolt,2,active\n", query)
+        let rows = "2122200900,MINE,Acme,1,W\n2122200901,OLD,Bolt,2,W\n2122200902,MINE,Cole,3,W\n"
+        let preview = try await run(header + rows, query + "&statuses=W%3Dassigned&dryRun=true")
+        core.clock.advance(seconds: 1)
+        let later = header + "2122200900,THEIRS,Acme,1,V\n2122200901,OLD,Zenith,2,V\n"
+        _ = try await run(later, query + "&statuses=V%3Dassigned")
+        let job = try await ended(try await api.ask(.post, path(preview) + "/confirm", as: core.verizonToken))
+        let fields = job["report"]?["problems"]?.elements?.map { $0["field"] }
+        #expect(counts(job, "changed", "rejected") == [1, 2] && fields == ["number", "customer"], "\(job.text)")
+        #expect(try await number("0900")["cnam"] == "THEIRS" && job["report"]?["changedCustomers"] == nil)
+        #expect(counts(try await run(later + "2122200902,MINE,Cole,3,W\n", query), "unchanged") == [3])
+    }
+
+    @Test("A job's ID takes no other file, and a list that was not made is not taken for an empty one")
+    func reusedID() async throws {
+        let headers: HTTPFields = [.contentType: "text/csv", .known("Idempotency-Key"): "march"]
+        func post(_ path: String, _ digits: String) async throws -> Reply {
+            try await api.ask(.post, path, as: core.verizonToken, "number\n212220\(digits)\n", headers: headers)
+        }
+        #expect(try await post("/v1/numbers/import", "0900").status == 200)
+        #expect(try await api.ask(.get, "/v1/imports/march/absent", as: core.verizonToken).status == 404)
+        for query in ["", "&dryRun=true"] {
+            let refused = try await post("/v1/imports?kind=numbers" + query, "0901")
+            #expect(refused["code"]?.string == ProblemCode.requestIDReused.rawValue)
+        }
+        #expect(try await ended(try await post("/v1/imports?kind=numbers", "0900"))["state"] == "done")
     }
 
     @Test("A node that skips an erasure's version deletes the lists from before it, and no later ones")

@@ -88,8 +88,10 @@ struct ImportRun {
         try await importer.begin(&outcome)
         try await apply(table, importer)
         await importer.finish(&outcome)
-        if let mapping = table.layout.map(table.settings.keptMapping), !query.dryRun,
-            table.kept.map({ $0 != mapping }) ?? !mapping.isEmpty
+        // A preview has the whole mapping of its time, which must not replace the pairs that were kept since.
+        let isOvertaken: Bool = job.settings.preview.map { $0.kept != table.kept } ?? false
+        if let mapping = table.layout.map(table.settings.adding(isOvertaken ? table.kept : nil).keptMapping),
+            !query.dryRun, table.kept.map({ $0 != mapping }) ?? !mapping.isEmpty
         {
             await registry.orders.keep(mapping, for: caller)
         }
@@ -99,6 +101,7 @@ struct ImportRun {
         outcome.settings = table.settings
         // The request that confirms a preview may have another country.
         outcome.settings?.query.country = plan.country
+        outcome.settings?.preview = .init(time: job.summary.createdAt, kept: table.kept)
         if table.settings != job.settings.adding(nil), let kept = table.kept {
             let pairs = [kept.columns, kept.statuses, kept.lineTypes].flatMap(ImportSettings.items)
             outcome.notes.append("An earlier file with these headings was mapped: \(pairs.joined(separator: ", ")).")

@@ -6,6 +6,12 @@ import RegistryContract
 
 /// How to read and apply a file. Every interface says that with the API's query.
 package struct ImportSettings: Equatable, Sendable {
+    /// What a preview rested on. Others can change the registry before it is confirmed.
+    struct Preview: Equatable {
+        let time: Timestamp
+        let kept: KeptMapping?
+    }
+
     package var query: Model<API.ImportQuery>
     /// The name of a text file's encoding.
     package var encoding: String?
@@ -13,6 +19,9 @@ package struct ImportSettings: Equatable, Sendable {
     package var isAwaited: Bool = false
     /// Whether a preview describes the columns, for menus to map them.
     package var isSketched: Bool = false
+
+    /// Set in a job that confirms a preview.
+    var preview: Preview?
 
     package init(_ query: Model<API.ImportQuery>, encoding: String?) { (self.query, self.encoding) = (query, encoding) }
 

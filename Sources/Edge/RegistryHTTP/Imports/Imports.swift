@@ -95,6 +95,12 @@ package struct Imports: Sendable {
     }
 
     private func start(_ job: ImportJob, in plan: NumberingPlan) throws(Problem) -> ImportJob {
+        // Another file would take the place of a job's record, and its rows would pass for retries.
+        if let ended = jobs[job.request.id, job.request.caller], !job.settings.isAwaited, !ended.settings.isDryRun,
+            ended.summary.position > 0, ended.digest != job.digest
+        {
+            throw Problem(.requestIDReused)
+        }
         let known: ImportJob = jobs.add(job, orders)
         guard known === job else {
             guard known.digest == job.digest, known.settings == job.settings else { throw Problem(.requestIDReused) }
@@ -238,10 +244,13 @@ package struct Imports: Sendable {
         }
         var writer = CSVWriter()
         if list == .absent {
-            guard caller.hasScope(.listHoldings) || outcome.absent == nil else {
-                throw Problem(refused: .denied(.outsideScopes(.listHoldings)))
+            guard caller.hasScope(.listHoldings) else { throw Problem(refused: .denied(.outsideScopes(.listHoldings))) }
+            guard let absent = outcome.absent else {
+                let detail: String =
+                    "Only a finished import of one carrier's numbers has this list. POST /v1/numbers/import makes it only in a dry run."
+                throw Problem(.noSuchResource, detail)
             }
-            for text in ["number"] + (outcome.absent?.numbers ?? []).map(\.description) { writer.write([text]) }
+            for text in ["number"] + absent.numbers.map(\.description) { writer.write([text]) }
         }
         let headers: HTTPFields = [
             .contentType: "text/csv; charset=utf-8", .cacheControl: "no-store",

@@ -30,6 +30,7 @@ struct NumberImporter: RowImporter {
     private let numbering: NumberingPolicy
     private let reader: @Sendable () -> NumberReader
     private let isCaughtUp: Bool
+    private let previewedAt: Timestamp?
     /// A row usually repeats most cells of the one before, and those need not be checked again.
     private var previous: (code: UInt16, changes: NumberChanges) = (0, .none)
     private var customer: (cells: CustomerCells, described: CustomerCells.Description?) = (.none, nil)
@@ -39,7 +40,7 @@ struct NumberImporter: RowImporter {
     {
         let query: Model<API.ImportQuery> = context.settings.query
         (self.context, now) = (context, context.registry.records.now)
-        numbering = context.configuration.numbering()
+        (numbering, previewedAt) = (context.configuration.numbering(), context.settings.preview?.time)
         reader = context.configuration.readers
         options = Options(
             keepsBlank: query.blankCells == .keep,
@@ -58,7 +59,11 @@ struct NumberImporter: RowImporter {
             }
         }
         if query.unknownColumns == .reject {
-            if let name = list.places.unknown.first { throw Problem(FieldError(unknownField: name)) }
+            if let name = list.places.unknown.first {
+                var problem = Problem(FieldError(unknownField: name))
+                problem.detail += (problem.detail.hasSuffix(".") ? "" : ".") + " To skip it, add unknownColumns=ignore."
+                throw problem
+            }
             if let name = list.secretColumns.first { throw Problem.field(name, "cannot be imported") }
         }
         if !options.keepsCustomers {
@@ -76,6 +81,7 @@ struct NumberImporter: RowImporter {
         case .contradicts(let line): return .reject(.contradicts(line))
         case nil:
             var row: NumberImportRow = try row(entry, of: number)
+            row.previewedAt = previewedAt
             row.keepsCustomer = options.keepsCustomers || row.customer.map(comparison.conflicts.disputes) == true
             return .apply(row)
         }

@@ -35,7 +35,9 @@ struct FollowedImport: Sendable {
         RecordPrinter("id", columns: members.map(\.name), output).show(.object(members))
         if output.format == .table, !output.quiet { ImportPrinter(model)?.print() }
         if model.state == .interrupted {
-            Terminal.say("The import's node stopped. Import the file again to finish it.")
+            Terminal.say(
+                "The import's node stopped, and may have written more than these counts. Import the file again to finish it."
+            )
         }
     }
 

@@ -3,7 +3,8 @@
 (() => {
   const form = document.getElementById("import-form");
   if (!form) return;
-  for (const type of ["input", "change"]) form.addEventListener(type, () => document.getElementById("import-confirm")?.remove());
+  const outdate = () => document.getElementById("import-confirm")?.replaceWith(element("p", { class: "warn-text mt-2 mb-0" }, "You changed a choice. Update the preview before you import."));
+  for (const type of ["input", "change"]) form.addEventListener(type, outdate);
   const menu = form.elements.encoding;
   if (menu) {
     menu.append(...Object.entries(encodings).map(([value, words]) => element("option", { value }, words)));
