@@ -81,8 +81,9 @@ extension Oracle {
                 marks[text]?.isErased = remaining.isEmpty
             }
         case .userMoved(let mail, let customer):
-            // A user that is only linked to the receiving carrier's record stays where it is.
-            guard customer.hasPrefix(to) else { return }
+            // A user that is only linked to the receiving carrier's record stays where it is. A reclaim can link it after
+            // its own carrier has bought from another.
+            guard customer.hasPrefix(to), accounts[mail]?.party != .customer(customer) else { return }
             let source = from + customer.dropFirst(4)
             guard let account = accounts[mail], account.party == .customer(source) else {
                 return report(.merger("gave a user to another customer"), "", about: mail)
