@@ -4,7 +4,7 @@ from browser import Demo, Page, browser
 from story import CASTS, follow, port_a_number
 
 BILLING = [
-    "Billing TN,Account Name,Service",
+    "Phone Number,Account Name,Service",
     "716-240-1801,Example Bakery,POTS",
     "716-240-1802,Example Bakery,SIP",
     "716-240-1803,Town Hall,Wireless",
