@@ -334,7 +334,7 @@ let adapters: [Target?] = [
         ["Compression", "Formats", "Replication", "Workbooks"]
     ),
     tests("Adapters/TextDecodingTests", in: [.system, .sanitized], ["TextDecoding"]),
-    tests("Adapters/StorageTests", in: [.system], ["Storage", "Paxos", "Replication"]),
+    tests("Adapters/StorageTests", in: [.system, .deep], ["Storage", "Paxos", "Replication"]),
     tests(
         "Adapters/PeerTransportTests",
         in: [.system],

@@ -124,7 +124,6 @@ public final class Registry: Sendable {
         // A dry run sees the state of the registry that it stands in for.
         let quota = original?.numbers.quota ?? PoolQuota(records: records)
         let counts = original?.numbers.counts ?? KeptCounts(records: records)
-        let backfill = original?.numbers.backfill ?? IndexBackfill(records: records, logger: scheduler.logger)
         orderBook = OrderBook(records: records)
         customers = Customers(records: records, messenger: messenger)
         routes = Routes(records: records, orderBook: orderBook)
@@ -135,7 +134,6 @@ public final class Registry: Sendable {
                 routes: routes,
                 quota: quota,
                 counts: counts,
-                backfill: backfill,
                 places: places,
                 certificates: certificates,
                 endedCertificates: ended
@@ -151,7 +149,7 @@ public final class Registry: Sendable {
         erasures = Erasures(
             records: records,
             customers: customers,
-            holds: original?.erasures.holds ?? LegalHolds(records: records, backfill: backfill),
+            holds: original?.erasures.holds ?? LegalHolds(records: records),
             noticeSources: noticeSources
         )
         mergers = Mergers(records: records, erasures: erasures, counts: counts, scheduler: scheduler)
@@ -218,7 +216,7 @@ public final class Registry: Sendable {
                 forks: forks
             )
         )
-        administration = AdministrationLog(records: records, cluster: cluster, backfill: backfill)
+        administration = AdministrationLog(records: records, cluster: cluster)
     }
 
     /// Returns a registry for dry runs, which evaluates commands without writing records or sending notifications.
@@ -262,15 +260,31 @@ public final class Registry: Sendable {
         }
         await records.restores.load(from: registers)
         await forks.start()
-        await records.indexWithNewKeys(logger: scheduler.logger)
         await loadTables()
-        await numbers.backfill.start()
+        guard await awaitIndex() else { return }
         await numbers.counts.load()
         if let firstKey { await establish(firstKey, firstAccount) }
         tables.markLoaded()
         for key in await deactivations.deactivating() where RegisterKeys.kind(of: key) != .merger {
             deactivations.note(key)
         }
+    }
+
+    /// Waits for a rebuild of the index, which rules and lists need and calls don't. Returns `false` if the task is canceled.
+    private func awaitIndex() async -> Bool {
+        var nextReport: ContinuousClock.Instant = .now
+        while let percent = records.stored.indexRebuildPercent {
+            records.tables.markLoadedForCalls()
+            if nextReport <= .now {
+                scheduler.logger?.notice(
+                    "rebuilding the index: the node is ready after that",
+                    metadata: ["percent": "\(percent)"]
+                )
+                nextReport = .now + .seconds(10)
+            }
+            guard (try? await Task.sleep(for: .milliseconds(20))) != nil else { return false }
+        }
+        return true
     }
 
     private func loadTables() async {
@@ -302,7 +316,7 @@ public final class Registry: Sendable {
             portOrders.progress, UnroutedPorts(orders: portOrders).postponement,
             UnroutedPorts(orders: portOrders).marking, UnansweredPorts(records: records).waits,
             UnansweredPorts(records: records).verdicts, numbers.expiration,
-            numbers.unindexedExpiration, erasures.retention, erasures.oldJobs,
+            erasures.retention, erasures.oldJobs,
             certificates.expiration, customers.removals, forks.reports,
             sealing, proposals.progress, handover.task,
             RouteClaims(records: records).cleanup(after: mergers), SharedCredentials.upgrade(with: companies.ending),
@@ -322,14 +336,12 @@ public final class Registry: Sendable {
             }
             // These begin at each start and have no items that become due, so they are not background tasks.
             group.addTask { [policies] in await policies.establish() }
-            group.addTask { [numbers] in await numbers.backfill.run() }
+            group.addTask { [administration] in
+                repeat { await administration.prune() } while (try? await Task.sleep(for: .seconds(86_400))) != nil
+            }
             group.addTask { [numbers] in await numbers.counts.run() }
             group.addTask { [records] in await records.tables.blocks.coCodes.loadAll(from: records.registers) }
-            group.addTask { [portOrders, records] in
-                while (try? await Task.sleep(for: .milliseconds(500))) != nil {
-                    if records.isReady, await portOrders.copyOpenOrders() { return }
-                }
-            }
+            group.addTask { [portOrders] in await portOrders.copyOpenOrdersOnce() }
         }
     }
 

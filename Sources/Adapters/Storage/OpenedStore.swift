@@ -20,7 +20,9 @@ struct OpenedStore {
     init(
         _ layout: StoreLayout,
         expecting expected: (clusterID: String, node: NodeID),
-        options: StoreOptions
+        options: StoreOptions,
+        _ rules: IndexRules,
+        isDowngrading: Bool = false
     ) throws(StoreError) {
         guard Directory.exists(layout.path) else { throw .missing(layout.path, what: "the directory does not exist") }
         guard try Directory.firstEntry(layout.path) != nil else {
@@ -39,24 +41,31 @@ struct OpenedStore {
         self.layout = layout
         self.identity = identity
         let stored = Directory.bytes(in: layout.database, suffix: ".sst")
-        pausesCompactions =
+        let pausesCompactions: Bool =
             DiskSpace.freeBytes(at: layout.path).map {
                 CompactionPause.isDue(free: $0, stored: stored, isPaused: false)
             }
             ?? false
-        do {
-            database = try OpenDatabase(
+        self.pausesCompactions = pausesCompactions
+        func open(addsFormerIndex: Bool) throws -> OpenDatabase {
+            let database = try OpenDatabase(
                 path: layout.database,
                 options: options,
                 creating: false,
-                pausesCompactions: pausesCompactions
+                pausesCompactions: pausesCompactions,
+                addsFormerIndex: addsFormerIndex
             )
-            let text = try database.get(.meta, MetaKey.identity) { row in
-                row.map { String(decoding: $0, as: UTF8.self) }
+            let found: StoreIdentity? = try database.identity()
+            guard found == identity else {
+                throw StoreError.mixed(layout.path, file: "\(identity)", database: found?.description ?? "unknown")
             }
-            guard text == identity.text else {
-                throw StoreError.mixed(layout.path, file: "\(identity)", database: OpenedStore.describe(text))
+            return database
+        }
+        do {
+            if OpenDatabase.families(at: layout.database).contains(.formerIndex) {
+                try FormatChange.upgrade(open(addsFormerIndex: false), identity, in: layout, notes: rules.notePrefixes)
             }
+            database = try open(addsFormerIndex: isDowngrading)
             // The database's lock now shows that no other process uses these files.
             try Directory.create(layout.scratch)
             try Directory.empty(layout.scratch)
@@ -96,14 +105,18 @@ struct OpenedStore {
         default: .corrupted(layout.path, cause: "\(error)")
         }
     }
-
-    private static func describe(_ text: String?) -> String {
-        guard let text, case .identity(let identity) = StoreIdentity.parse(text) else { return "unknown" }
-        return "\(identity)"
-    }
 }
 
 extension OpenDatabase {
+    /// Returns the identity that the database has recorded, in whichever format.
+    func identity() throws -> StoreIdentity? {
+        try get(.meta, MetaKey.identity) { row in
+            guard let row, case .identity(let identity) = StoreIdentity.parse(String(decoding: row, as: UTF8.self))
+            else { return nil }
+            return identity
+        }
+    }
+
     /// Records the store's identity.
     func write(_ identity: StoreIdentity, _ membership: Membership?) throws(DatabaseError) {
         let batch = WriteBatch(self)

@@ -10,7 +10,6 @@ extension Store {
     public static func format(at path: String, _ identity: StoreIdentity, membership: Membership? = nil)
         throws(StoreError)
     {
-        precondition(identity.formatVersion == StoreIdentity.currentFormat, "new stores have the current format")
         let layout = StoreLayout(path: path)
         try Directory.create(path)
         if let found = try Directory.firstEntry(path) { throw .notEmpty(path, found: found) }
@@ -32,8 +31,7 @@ extension Store {
     ///   - path: The store's directory, which must already be formatted.
     ///   - expecting: The cluster and node that the store must belong to.
     ///   - options: The store's resource limits.
-    ///   - indexRules: The rules that derive index rows from versions. Changing these rules requires
-    ///     rebuilding the index.
+    ///   - indexRules: The rules that derive index rows from versions.
     ///   - onFatal: Called when the store cannot continue. The closure must stop the process.
     /// - Returns: The store, which has not been started yet.
     /// - Throws: A `StoreError` that explains why the store cannot be opened and what to do.
@@ -41,10 +39,10 @@ extension Store {
         at path: String,
         expecting: (clusterID: String, node: NodeID),
         options: StoreOptions = StoreOptions(),
-        indexRules: IndexRules = .none,
+        indexRules: IndexRules,
         onFatal: @escaping @Sendable (StoreError) -> Never = Store.stopProcess
     ) throws(StoreError) -> Store {
-        let opened = try OpenedStore(StoreLayout(path: path), expecting: expecting, options: options)
+        let opened = try OpenedStore(StoreLayout(path: path), expecting: expecting, options: options, indexRules)
         return Store(opened, options: options, indexRules: indexRules, onFatal: onFatal)
     }
 

@@ -26,7 +26,10 @@ public final class Store: StoreReader, Sendable {
     let copying = Mutex(Copying.idle)
     let knownDamage: Mutex<String?>
     let rules: IndexRules
-    let backlog: IndexBacklog?
+    let index: Index
+    let hot: HotRegisters
+    /// Held while erased index rows are listed or purged.
+    let erasing: Mutex<Void> = Mutex(())
     let queue: StorageQueue
     private let space: DiskSpace
     private let compactionPause: CompactionPause
@@ -52,16 +55,20 @@ public final class Store: StoreReader, Sendable {
         space = DiskSpace(path: layout.path, reserveBytes: options.diskReserveBytes)
         compactionPause = CompactionPause(path: layout.path, database: database, isPaused: opened.pausesCompactions)
         rules = indexRules
-        backlog = indexRules.deferred.map { [database, space] rows in
-            IndexBacklog(rows: rows, database: database, layout: layout, space: space, batch: options.indexBatch) {
-                onFatal(layout.failure(writing: $0.text))
-            }
-        }
+        index = Index(
+            rules: rules,
+            database: database,
+            layout: layout,
+            space: space,
+            options: options,
+            onFatal: onFatal
+        )
+        hot = HotRegisters(kind: options.hotKind)
         let limit = options.queueOverflow
         queue = StorageQueue(
             database: database,
-            rules: indexRules,
-            backlog: backlog,
+            index: index,
+            hot: hot,
             overlay: overlay,
             tail: tail,
             applied: applied,
@@ -77,7 +84,7 @@ public final class Store: StoreReader, Sendable {
                 onFatal(.overflow(layout.path, limit: limit))
             }
         }
-        recoverBacklog()
+        openIndex()
     }
 
     deinit {
@@ -90,7 +97,7 @@ public final class Store: StoreReader, Sendable {
     /// cleanup, because cleanup might write to the failed store.
     public static let stopProcess: @Sendable (StoreError) -> Never = { error in
         let line = Array("e164: \(error.message)\n".utf8)
-        _ = line.withUnsafeBytes { write(STDERR_FILENO, $0.baseAddress, $0.count) }
+        _ = line.withUnsafeBytes { Glibc.write(STDERR_FILENO, $0.baseAddress, $0.count) }
         _exit(70)
     }
 
@@ -114,37 +121,16 @@ public final class Store: StoreReader, Sendable {
         queue.enqueue(writes, through: through)
     }
 
-    /// Deletes expired index rows that were kept after their version was replaced. Blocks on disk I/O.
-    ///
-    /// The deletion is not synced to disk. Any index rows that reappear after a crash are deleted again later.
-    public func forgetIndex(_ rows: [[UInt8]]) { writeIndex(rows, isDeletion: true) }
-
-    /// Adds index rows that the rules did not produce. A crash loses all of them or none. Blocks on disk I/O.
-    package func addIndex(_ rows: [[UInt8]]) { writeIndex(rows, isDeletion: false) }
-
-    private func writeIndex(_ rows: [[UInt8]], isDeletion: Bool) {
-        guard !rows.isEmpty else { return }
-        do throws(DatabaseError) {
-            let open = database.open
-            let batch = WriteBatch(open)
-            for row in rows {
-                if isDeletion { batch.delete(.index, row) } else { batch.put(.index, row, []) }
-            }
-            try open.write(batch, synced: false)
-        } catch {
-            failWriting(error)
-        }
-    }
-
     /// Flushes the write-ahead log to table files at shutdown, so that the next start need not replay it.
     ///
     /// This method does nothing if the disk might not have room for the table files.
     public func emptyLog() {
         guard !isDiskNearlyFull, DiskSpace.freeBytes(at: path) ?? 0 > 2 * options.writeBuffersBytes else { return }
+        index.flush()
         do throws(DatabaseError) { try database.open.flush() } catch { failWriting(error) }
     }
 
-    private func failWriting(_ error: DatabaseError) -> Never {
+    func failWriting(_ error: DatabaseError) -> Never {
         onFatal(layout.failure(writing: error.text))
     }
 
@@ -186,15 +172,7 @@ public final class Store: StoreReader, Sendable {
     /// replaced by an older value (safety rules 20 and 22).
     func reading<Result>(_ body: (OpenDatabase) throws -> Result) -> Result {
         RocksDBCounters.switchOff()
-        do {
-            return try body(database.open)
-        } catch let error as DatabaseError {
-            onFatal(.readFailed(path, cause: error.text))
-        } catch let error as MalformedRow {
-            onFatal(.readFailed(path, cause: "a \(error.what) row is malformed"))
-        } catch {
-            onFatal(.readFailed(path, cause: "\(error)"))
-        }
+        do { return try body(database.open) } catch { onFatal(.readFailed(path, error)) }
     }
 }
 

@@ -128,8 +128,11 @@ extension StoreError {
         )
     }
 
-    static func readFailed(_ path: String, cause: String) -> StoreError {
-        StoreError(
+    static func readFailed(_ path: String, _ error: any Error) -> StoreError {
+        let cause: String =
+            (error as? DatabaseError)?.text ?? (error as? MalformedRow).map { "a \($0.what) row is malformed" }
+            ?? "\(error)"
+        return StoreError(
             .corrupted,
             """
             \(path): reading the store failed: \(cause). The node stops, because it can't tell which writes it \

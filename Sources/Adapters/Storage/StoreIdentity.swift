@@ -3,8 +3,8 @@ public import Replication
 
 /// Identifies the store in a directory. The identity is written when the directory is formatted and never changes.
 public struct StoreIdentity: Hashable, Sendable, CustomStringConvertible {
-    /// The layout of directory and rows that this program reads and writes.
-    public static let currentFormat: UInt32 = 1
+    /// The layout of directory and rows that this program writes. It converts a store of format 1 on opening it.
+    public static let currentFormat: UInt32 = 2
 
     /// The cluster ID, such as a UUID. The ID has 1 to 64 letters, digits and hyphens.
     public let clusterID: String
@@ -12,19 +12,12 @@ public struct StoreIdentity: Hashable, Sendable, CustomStringConvertible {
     /// The store's ID, which is generated randomly when the directory is formatted. Paxos votes and replication cursors
     /// are tied to this ID.
     public let store: StoreID
-    public let formatVersion: UInt32
 
-    public init(
-        clusterID: String,
-        node: NodeID,
-        store: StoreID,
-        formatVersion: UInt32 = StoreIdentity.currentFormat
-    ) {
+    public init(clusterID: String, node: NodeID, store: StoreID) {
         precondition(StoreIdentity.isValid(clusterID), "a cluster ID is 1 to 64 letters, digits and hyphens")
         self.clusterID = clusterID
         self.node = node
         self.store = store
-        self.formatVersion = formatVersion
     }
 
     public var description: String { "cluster \(clusterID), node \(node.rawValue), store \(store)" }
@@ -47,12 +40,14 @@ public struct StoreIdentity: Hashable, Sendable, CustomStringConvertible {
 extension StoreIdentity {
     private static let title = "e164.space store"
 
+    var text: String { text(format: Self.currentFormat) }
+
     /// The five lines of the `identity` file. The format version comes before any line that a later format might
     /// change.
-    var text: String {
+    func text(format: UInt32) -> String {
         """
         \(StoreIdentity.title)
-        format \(formatVersion)
+        format \(format)
         cluster \(clusterID)
         node \(node.rawValue)
         store \(store)
@@ -79,9 +74,7 @@ extension StoreIdentity {
             let node = field("node", in: lines[3]).flatMap({ UInt64($0) }).flatMap(NodeID.init(checking:)),
             let store = field("store", in: lines[4]).flatMap({ UInt64($0, radix: 16) })
         else { return .unreadable }
-        return .identity(
-            StoreIdentity(clusterID: clusterID, node: node, store: StoreID(store), formatVersion: format)
-        )
+        return .identity(StoreIdentity(clusterID: clusterID, node: node, store: StoreID(store)))
     }
 
     private static func field(_ name: String, in line: Substring) -> Substring? {

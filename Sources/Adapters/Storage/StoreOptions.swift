@@ -17,9 +17,13 @@ public struct StoreOptions: Hashable, Sendable {
     /// The number of recent replication log positions that are also kept in memory. The number should be large enough
     /// to cover all changes that a fully loaded node makes between two requests from a peer.
     public var feedTail: Int
-    /// The number of changes whose deferred index rows are written at once under load. Writes wait if the backlog
-    /// reaches twice this number.
+    /// The number of changes whose index rows are written at once. Writes wait if twice as many are only in memory, and a
+    /// start after a crash derives them again.
     public var indexBatch: Int
+    /// The size of the index's table files, before compression. Removing a row rewrites its file.
+    public var indexFileBytes: Int
+    /// The first letter of the registers that most requests read, and whose views are therefore kept in memory.
+    public var hotKind: UInt8?
     /// The amount of free space, in bytes, below which the disk counts as nearly full.
     public var diskReserveBytes: UInt64
     /// The maximum number of table files to keep open, or `nil` for no limit. Closed files are reopened when they are
@@ -34,11 +38,13 @@ public struct StoreOptions: Hashable, Sendable {
         markLimit: Int = 8_192,
         feedTail: Int = 65_536,
         indexBatch: Int = 65_536,
+        indexFileBytes: Int = 2 << 20,
+        hotKind: UInt8? = nil,
         diskReserveBytes: UInt64 = 256 << 20,
         openFileLimit: Int? = nil
     ) {
         precondition(queueLimit > 0, "the queue limit must be positive")
-        precondition(indexBatch > 1, "a table file needs at least one row")
+        precondition(indexBatch > 0 && indexFileBytes > 0, "a table file needs at least one row")
         self.blockCacheBytes = blockCacheBytes
         self.writeBufferBytes = writeBufferBytes
         self.writeBuffersBytes = writeBuffersBytes
@@ -46,6 +52,8 @@ public struct StoreOptions: Hashable, Sendable {
         self.markLimit = markLimit
         self.feedTail = feedTail
         self.indexBatch = indexBatch
+        self.indexFileBytes = indexFileBytes
+        self.hotKind = hotKind
         self.diskReserveBytes = diskReserveBytes
         self.openFileLimit = openFileLimit
     }

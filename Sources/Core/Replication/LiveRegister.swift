@@ -14,8 +14,6 @@ struct LiveRegister {
     var isUnsettled = false
     /// Whether the current acceptance repeats a version that was chosen under a lower ballot.
     var wasChosen = false
-    /// The latest version before the current acceptance that is known to be chosen.
-    var chosenBefore: Version?
 
     init(stored: StoredRegister?, floor: Ballot) {
         acceptor = Acceptor(accepted: stored?.accepted, promised: floor)
@@ -29,12 +27,11 @@ struct LiveRegister {
 
     /// Marks the current acceptance as chosen if it was accepted under `ballot`.
     ///
-    /// - Returns: The register's row and the previous chosen version, or `nil` if the ballot does not match or the
-    ///   acceptance was already settled.
-    mutating func settle(_ ballot: Ballot) -> (row: StoredRegister, previous: Version?)? {
+    /// - Returns: The register's row, or `nil` if the ballot does not match or the acceptance was already settled.
+    mutating func settle(_ ballot: Ballot) -> StoredRegister? {
         guard isUnsettled, let accepted = acceptor.accepted, accepted.ballot == ballot else { return nil }
         isUnsettled = false
-        return (StoredRegister(accepted: accepted, feedSequence: feedSequence), chosenBefore.take())
+        return StoredRegister(accepted: accepted, feedSequence: feedSequence)
     }
 
     func hasOpenPromise(floor: Ballot) -> Bool {

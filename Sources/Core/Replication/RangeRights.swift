@@ -61,7 +61,14 @@ struct RangeRights {
     ///
     /// Another node may have taken over the range since the promise was made, so only a change that writes a first
     /// version (`isFirst`) may rely on the promise. The ACCEPT for such a change is rejected if the promise is stale.
-    mutating func way(of key: RegisterKey, at place: RegisterPlace, now: Moment, isFirst: () -> Bool) -> Way {
+    /// A range that `isUnused` is asked for at once.
+    mutating func way(
+        of key: RegisterKey,
+        at place: RegisterPlace,
+        now: Moment,
+        isUnused: () -> Bool,
+        isFirst: () -> Bool
+    ) -> Way {
         let prefix = place.range.prefix
         let right = entries.with(prefix) { $0.right }
         if case .asking? = right {} else if !isFirst() { return .alone }
@@ -75,7 +82,7 @@ struct RangeRights {
             return .wait
         case .none(let until):
             entries[prefix]?.wishes += 1
-            let isWorthIt = entries[prefix].map { $0.wishes >= threshold } ?? false
+            let isWorthIt = entries[prefix].map { $0.wishes >= threshold } ?? false || right == nil && isUnused()
             return isWorthIt && until.map({ $0 <= now }) ?? true ? .ask : .alone
         }
     }

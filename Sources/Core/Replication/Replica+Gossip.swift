@@ -7,9 +7,9 @@ extension Replica {
         if Membership.isKey(key), let accepted = register(key).acceptor.accepted, accepted.ballot == ballot {
             noteMembership(key, accepted)
         }
-        guard let (row, previous) = live.with(key, { $0.settle(ballot) }) ?? nil else { return }
+        guard let row = live.with(key, { $0.settle(ballot) }) ?? nil else { return }
         settled.close(row.feedSequence)
-        write(.chosen(key, row, previous: previous))
+        write(.chosen(key, row))
         if !isFull, settled.through - writtenSettledThrough >= configuration.limits.unwrittenSettled {
             writeSettledThrough()
         }

@@ -111,6 +111,9 @@ extension Replica {
         // content yet.
         var content: [UInt8]?
         let way = rights.way(of: key, at: place, now: now) {
+            configuration.limits.takesUnusedRanges && !rangePromises.contains(place.range.prefix)
+                && reader.touched(in: place.range) != nil
+        } isFirst: {
             content = request.change.next(nil)
             return content != nil
         }

@@ -78,14 +78,9 @@ extension Replica {
         let isOldChosen = !before.isUnsettled || before.wasChosen
         if let old, !accepted.version.mayReplace(old, isChosen: isOldChosen) { displace(old, of: key) }
         register.wasChosen = isOldChosen && old == accepted.version
-        if let old, !before.isUnsettled {
-            register.chosenBefore = old == accepted.version ? before.chosenBefore : old
-            // The new version either skips versions that this node missed, or is the old version accepted again under a
-            // higher ballot. In both cases, local reads still need the previously accepted version.
-            if settledBase == nil { write(.history(key, old)) }
-        } else if let settledBase {
-            register.chosenBefore = settledBase
-        }
+        // Without a base, the new version either skips versions that this node missed, or is the old version accepted
+        // again under a higher ballot. In both cases, local reads still need the previously accepted version.
+        if let old, !before.isUnsettled, settledBase == nil { write(.history(key, old)) }
         settled.close(before.feedSequence)
         register.feedSequence = settled.open(key, settleAt: now.advanced(byMicroseconds: settleDelay))
         register.isUnsettled = true

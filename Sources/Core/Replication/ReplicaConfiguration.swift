@@ -89,6 +89,9 @@ public struct ReplicaLimits: Hashable, Sendable {
     /// This node asks for a promise for a whole range once it has had this many requests to create registers in that
     /// range.
     public var rangeThreshold = 4
+    /// Whether the first such request is enough if no node holds the range, and this node has few rows there. The promise
+    /// then costs about as much as one for a single register, and takes nothing from a rival.
+    public var takesUnusedRanges = false
     /// The maximum number of range promises that the node keeps in each of its two roles, acceptor and proposer.
     /// `SettledRanges` keeps one eighth as many entries.
     public var ranges = 1 << 14

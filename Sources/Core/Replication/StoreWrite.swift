@@ -5,8 +5,7 @@ public enum StoreWrite: Hashable, Sendable {
     /// Raises the durable round bound (`RoundBound`). Must be synced.
     case roundBound(UInt64)
 
-    /// Records an acceptance: the register's new row, its replication log entry (marked unsettled), and the index rows
-    /// of its version. Must be synced.
+    /// Records an acceptance: the register's new row, and its replication log entry (marked unsettled). Must be synced.
     ///
     /// - Parameters:
     ///   - replacing: The log position of the previous acceptance, whose entry is deleted, or 0 if there was none.
@@ -15,12 +14,11 @@ public enum StoreWrite: Hashable, Sendable {
 
     /// Marks the acceptance at this log position as chosen. Needs no sync, because the register is settled again if the
     /// mark is lost.
-    ///
-    /// - Parameter previous: The previous chosen version, if known. That version's index rows are deleted, except for
-    ///   the rows that the new version also needs.
-    case chosen(RegisterKey, StoredRegister, previous: Version?)
+    case chosen(RegisterKey, StoredRegister)
 
     /// Adds a chosen version to the register's history. Needs no sync.
+    ///
+    /// An acceptance that replaces a chosen version, and has no `settledBase`, comes right after this write of that version.
     case history(RegisterKey, Version)
 
     /// Keeps a version of a forked register that the register continues without. Must be synced.

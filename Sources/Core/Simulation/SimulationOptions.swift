@@ -192,6 +192,7 @@ public struct SimulationOptions: Hashable, Sendable {
         // starts.
         limits.recent = 256
         limits.rangeThreshold = random.pick([1, 1, 2, 4, .max])
+        limits.takesUnusedRanges = limits.rangeThreshold == 4
         timing.rangePause = random.pick([10_000, 100_000, 1_000_000])
         if random.chance(0.2) { limits.ranges = random.pick([1, 2]) }
         if random.chance(0.1) { limits.requestsPerRegister = random.pick([1, 2]) }

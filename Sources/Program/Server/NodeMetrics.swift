@@ -34,7 +34,7 @@ struct NodeMetrics: Sendable {
                     UInt64(replica.missingHistories)
                 ),
                 (
-                    "e164_index_backlog_changes", "Changes whose search words are not in the store's index yet.",
+                    "e164_index_backlog_changes", "Changes that the store's index is due to write, merge or rebuild.",
                     UInt64(replica.indexBacklog)
                 ),
                 ("e164_disk_free_bytes", "Free space on the store's disk.", free),

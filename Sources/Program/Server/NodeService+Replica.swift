@@ -67,6 +67,7 @@ extension NodeService {
         // only add to its work. A large import on a loaded machine delays responses by more than a second.
         replica.timing.attempt = 3_000_000
         replica.timing.silence = 3_000_000
+        replica.limits.takesUnusedRanges = true
         // Under full load, this node must read a peer's replication log while the registers that it lists are still in
         // the in-memory table of recent ballots (about 12 MB). Otherwise each entry would need a store lookup, which
         // would take a tenth of the replica's time.

@@ -14,7 +14,7 @@ extension NodeService {
         let store = try Store.open(
             at: configuration.resolve(configuration.data, beside: path),
             expecting: (configuration.cluster, configuration.nodeID),
-            options: StoreOptions(openFileLimit: budget.storeFiles),
+            options: StoreOptions(hotKind: RegisterKind.block.letter.asciiValue, openFileLimit: budget.storeFiles),
             indexRules: .registry(keyring),
             // Exit immediately, because cleanup might write to the store.
             onFatal: { [logger] error in
@@ -46,9 +46,7 @@ extension NodeService {
                 """
             )
         }
-        if let version = store.chosenVersion(RegisterKeys.charter)?.version,
-            let charter = try? Charter(decoding: version.content)
-        {
+        if let charter = store.charter {
             let company = recovered.membership?.member(configuration.nodeID)?.owner?.company
             try neededKeys.file.check(keyring, has: charter.keyNames(of: company))
         }

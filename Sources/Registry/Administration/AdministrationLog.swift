@@ -10,8 +10,6 @@ package struct AdministrationLog: Sendable {
         package let stoppedAt: Timestamp?
         /// The end of the latest hour that had too many changes of one kind to read, unless an act says so itself.
         package let skippedAt: Timestamp?
-        /// Whether this node is still indexing what an earlier release wrote.
-        package let isIndexing: Bool
     }
 
     package struct Interventions: Sendable {
@@ -24,24 +22,21 @@ package struct AdministrationLog: Sendable {
     /// How far back the log goes.
     package static let longestDays: Int = 365
 
-    package let backfill: IndexBackfill
     private let records: Records
     private let cluster: Cluster
 
-    init(records: Records, cluster: Cluster, backfill: IndexBackfill) {
+    init(records: Records, cluster: Cluster) {
         self.records = records
         self.cluster = cluster
-        self.backfill = backfill
     }
 
     /// Returns the acts that a caller may see, in the hours that a period touches.
     package func acts(in period: ClosedRange<Timestamp>, for caller: Caller) async throws(RequestFailure) -> Findings {
         try refuse(cluster.denial(to: caller))
-        let isIndexing = backfill.isBehind
         var search = ActSearch(records, for: caller)
         await search.run(over: period)
         let acts = (await memberActs(in: period, for: caller) + search.acts).sorted { $0.time > $1.time }
-        return Findings(acts: acts, stoppedAt: search.stoppedAt, skippedAt: search.skippedAt, isIndexing: isIndexing)
+        return Findings(acts: acts, stoppedAt: search.stoppedAt, skippedAt: search.skippedAt)
     }
 
     /// Returns the other companies whose administrators have acted in place of the caller's carrier or company.
@@ -57,6 +52,22 @@ package struct AdministrationLog: Sendable {
             latest: Dictionary(times, uniquingKeysWith: max),
             isPartial: search.stoppedAt != nil || search.skippedAt != nil
         )
+    }
+
+    /// Removes the index rows of the hours before the log's longest period.
+    package func prune() async {
+        let (registers, start) = (records.registers, records.now.adding(days: -Self.longestDays))
+        var last: [UInt8]?
+        while let first = await registers.scan(index: ActRow.prefix, after: last).first(1).first,
+            let series = ActRow(first)?.series
+        {
+            let place: [UInt8] = ActRow.start(of: series, at: start.adding(milliseconds: -3_600_000))
+            for await rows in registers.scan(index: series, after: place).whole {
+                guard records.hasRoom, !Task.isCancelled else { return }
+                await registers.forgetIndex(rows)
+            }
+            last = ActRow.end(of: series)
+        }
     }
 
     private func memberActs(in period: ClosedRange<Timestamp>, for caller: Caller) async -> [AdministrativeAct] {

@@ -1,6 +1,4 @@
 import Numbering
-import Paxos
-import Wire
 
 extension Blocks {
     /// Counts the blocks that `list` returns for a query, on all pages together.
@@ -14,12 +12,7 @@ extension Blocks {
             return ListTotal(count: found.count + wider, isExact: found.count < limit)
         }
         let prefix = RegistryIndex.blocks(of: ocn, prefix: digits)
-        // A version that loses a race leaves its rows.
-        let held = records.registers.scan(index: prefix).inSteps(of: 2_000).reading { rows, view in
-            view.registers(rows.compactMap(RegistryIndex.prefix).map { RegisterKeys.key($0) }).filter {
-                $0.flatMap { BlockRecord(content: $0.version.content) }?.holder == ocn
-            }
-        }
+        let held = records.registers.scan(index: prefix).inSteps(of: 2_000)
         var total = ListTotal(await held.within(rows: records.limits.examinedRows + 1).collected())
         total.count += wider
         return total

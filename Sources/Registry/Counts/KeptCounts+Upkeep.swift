@@ -3,20 +3,20 @@ import Numbering
 import Replication
 import Synchronization
 
-/// Keeps the counts current and in the index, so that neither a report nor a restart has much to count.
+/// Keeps the counts current and in the notes, so that neither a report nor a restart has much to count.
 ///
-/// A row marks the position through which the saved counts have every change. So the work resumes after a crash or a
+/// A note marks the position through which the saved counts have every change. So the work resumes after a crash or a
 /// downgrade, and comes along with a copy of the store.
 extension KeptCounts {
     /// More changes per second than this mean that the node is busy. Below it, the upkeep keeps up with scattered ones.
     private static let busyRate: Double = 300
 
-    private var mark: LogMark { LogMark(records: records, prefix: IndexPrefix.countedThrough.bytes) }
+    private var mark: LogMark { LogMark(records: records, prefix: NotePrefix.countedThrough.bytes) }
 
     /// Loads the saved counts. If a row is unreadable, the whole log is read again, which finds its thousand.
     func load() async {
         var position = await mark.load() ?? 0
-        let saved = records.stored.scan(index: ThousandCount.prefix).reading { rows, _ in
+        let saved = records.stored.scan(notes: ThousandCount.prefix).reading { rows, _ in
             rows.map { ThousandCount(row: $0) }
         }
         for await counts in saved.whole {
@@ -73,7 +73,6 @@ extension KeptCounts {
         }
     }
 
-    /// A crash between the two writes leaves an older row, which `load` passes over and the next save removes.
     private func save(_ thousands: some Collection<UInt64> & Sendable) async throws(Setback) {
         guard records.hasRoom else { throw .temporary("the store takes no writes") }
         let (new, old) = await records.stored.reading { [self] view in
@@ -85,15 +84,10 @@ extension KeptCounts {
                 }
                 guard let (head, row) = count.map({ ($0.head, $0.row) }) else { continue }
                 new.append(row)
-                let walk = view.index(prefix: head, from: head)
-                while let stored = walk.row {
-                    if stored != row { old.append(stored) }
-                    walk.next()
-                }
+                old += view.notes(prefix: head, from: head, limit: .max)
             }
             return (new, old)
         }
-        await records.stored.addIndex(new)
-        await records.stored.forgetIndex(old)
+        await records.stored.replaceNotes(old, with: new)
     }
 }

@@ -1,8 +1,8 @@
 import Numbering
 
-/// A count as a row of the index: the thousand in 12 digits, then numbers in base 128, least significant digit first.
+/// A count as a note: the thousand in 12 digits, then numbers in base 128, least significant digit first.
 extension ThousandCount {
-    static let prefix: [UInt8] = IndexPrefix.thousandCount.bytes
+    static let prefix: [UInt8] = NotePrefix.thousandCount.bytes
     private static let width: Int = 12
     /// The bits of an entry's kind, on either side of its state's letter. Releases up to 0.6.0 set the lower one for
     /// every recent allocation. They can't read a row with the upper one, and count its thousand again.

@@ -1,7 +1,4 @@
 import Numbering
-import Paxos
-import Replication
-import Wire
 
 /// Counts from the local index, for the list of customers.
 extension Customers {
@@ -25,22 +22,13 @@ extension Customers {
         }
     }
 
-    /// Reads each record, because a version that loses a race leaves its rows.
     private static func countNumbers(of id: CustomerID, upTo limit: Int, in view: any LocalView) -> ListTotal {
         let prefix: [UInt8] = RegistryIndex.numbers(of: id, digits: "")
         let rows: any IndexRows = view.index(prefix: prefix, from: prefix)
         var count: Int = 0
         while count < limit, rows.row != nil {
-            var keys: [RegisterKey] = []
-            while keys.count < min(limit - count, Records.batchSize), let row = rows.row {
-                if let number = TelephoneNumber(utf8: row.dropFirst(prefix.count)) {
-                    keys.append(RegisterKeys.key(number))
-                }
-                rows.next()
-            }
-            count += view.registers(keys).count {
-                $0.flatMap { RegistryIndex.listing($0.version.content) }?.customer == id
-            }
+            count += 1
+            rows.next()
         }
         return ListTotal(count: count, isExact: rows.row == nil)
     }

@@ -26,7 +26,7 @@ extension Erasures {
         }
     }
 
-    /// Erases closed accounts, using a single search of the store for all of their email addresses.
+    /// Erases closed accounts, using a single search for all of their email addresses.
     ///
     /// The accounts' own records are erased last. The accounts remain listed until their own records are erased, so
     /// repeating an interrupted request continues the erasure.
@@ -46,8 +46,7 @@ extension Erasures {
         let others = keys.filter { !own.contains($0) }
         let kinds = Dictionary(grouping: others) { RegisterKeys.recordType(of: $0).map { ObjectIdentifier($0) } }
         for batch in kinds.values.sorted(by: { $0[0] < $1[0] }).flatMap({ $0.chunks(ofCount: Records.batchSize) }) {
-            // The search can also find a value that was accepted but never chosen. A value that was never chosen has no
-            // record to erase, so the resulting refusal is ignored.
+            // A record that refuses for another reason has nothing left to erase.
             for answer in await remove(addresses, from: Array(batch), check, caller)
             where answer.refusal == nil || answer.refusal == .locked(.holds) {
                 let report = try answer.get()
@@ -76,17 +75,26 @@ extension Erasures {
         return total
     }
 
-    /// Searches the whole store. That misses records that have not reached this node yet, so `docs/guides/ERASURE.md`
-    /// tells users to send the request to a node that has caught up.
+    /// Searches this node's index. That misses records that have not reached it yet, so `docs/guides/ERASURE.md` tells
+    /// users to send the request to a node that has caught up.
     private func keys(naming addresses: [MailAddress], watcher: SearchWatcher?) async -> Scanned<[RegisterKey]> {
-        let (search, step) = (AddressSearch(addresses), 2 * records.limits.examinedRows)
+        let (search, accounts) = (AddressSearch(addresses), records.tables.accounts)
         var (found, versions) = (Set<RegisterKey>(), 0)
-        for await keys in records.stored.scan(keysWithContent: { search.isFound(in: $0) }).inSteps(of: step).whole {
-            found.formUnion(keys)
-            versions += step
-            let isWanted = versions < 10 * step || watcher?(versions) ?? true
-            // An erasure goes on without its client, which may not wait as long as the search of a large store takes.
-            if records.isDryRun, !isWanted || Reading.isAbandoned { return .partial([]) }
+        for prefix in Set(addresses.flatMap { [$0, $0.pseudonym] }.map(RegistryIndex.records(naming:))) {
+            let scan = records.stored.scan(index: prefix).reading { rows, view in
+                rows.flatMap { RegistryIndex.records(ofAddressRow: $0, among: accounts) }.map {
+                    ($0, search.examine($0, in: view))
+                }
+            }
+            for await results in scan.whole {
+                for (key, result) in results {
+                    if result.isFound { found.insert(key) }
+                    versions += result.versions
+                }
+                let isWanted = versions < 2 * records.limits.examinedRows || watcher?(versions) ?? true
+                // An erasure goes on without its client, which may not wait as long as the search for a busy author takes.
+                if records.isDryRun, !isWanted || Reading.isAbandoned { return .partial([]) }
+            }
         }
         return .complete(found.sorted())
     }
@@ -143,7 +151,18 @@ private struct AddressSearch: Sendable {
         }
     }
 
-    func isFound(in content: UnsafeRawBufferPointer) -> Bool {
+    /// Reads a record's versions until one has an address. An index row has only parts of one.
+    func examine(_ key: RegisterKey, in view: any LocalView) -> (isFound: Bool, versions: Int) {
+        guard let current = view.registers([key])[0]?.version else { return (false, 0) }
+        var (isFound, count) = (isFound(in: current.content), 1)
+        for numbers in Records.versionPages(from: 1, to: current.number) where !isFound {
+            let versions: [Version] = view.history(key, numbers)
+            (isFound, count) = (versions.contains { self.isFound(in: $0.content) }, count + versions.count)
+        }
+        return (isFound, count)
+    }
+
+    private func isFound(in content: [UInt8]) -> Bool {
         let atSign = Self.atSign
         for index in content.indices where content[index] == atSign {
             for address in addresses where address.atSign <= index {

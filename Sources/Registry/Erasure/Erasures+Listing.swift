@@ -14,7 +14,6 @@ extension Erasures {
         where isWanted: @escaping @Sendable (CustomerRecord) -> Bool = { _ in true }
     ) async -> Scanned<[CustomerRecord]> {
         guard denial(of: caller, for: caller.carrier) == nil else { return .complete([]) }
-        guard (try? await holds.backfill.finish()) != nil else { return .partial([]) }
         let prefix = RegistryIndex.erasableCustomers(of: caller.carrier)
         return await records.registers.scan(index: prefix).inSteps(of: 100).reading { rows, view in
             rows.compactMap { row -> CustomerRecord? in

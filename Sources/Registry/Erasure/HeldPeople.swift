@@ -15,7 +15,6 @@ final class HeldPeople {
 
     init(_ holds: LegalHolds) async throws(RequestFailure) {
         self.holds = holds
-        try await holds.backfill.finish()
         guard await addNewHolds() else { throw .unavailable(.overloaded) }
     }
 
@@ -35,8 +34,8 @@ final class HeldPeople {
     /// Returns `false` if the node is too far behind to tell.
     private func addNewHolds() async -> Bool {
         let records = holds.records
-        guard await catchUp(), let keys = try? await holds.keys(besides: known) else { return false }
-        for key in keys {
+        guard await catchUp() else { return false }
+        for key in await holds.keys(besides: known) {
             guard let current = records.registers.local(key)?.version else { continue }
             known.insert(key)
             await records.forEachVersion(of: key, current, through: current.number) { (record: NumberRecord, _) in

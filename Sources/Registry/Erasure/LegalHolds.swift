@@ -6,20 +6,15 @@ import Wire
 /// Finds the numbers under a legal hold in the local replica.
 package struct LegalHolds: Sendable {
     let records: Records
-    let backfill: IndexBackfill
-
-    /// Whether this node is still indexing an earlier release's holds and removed customers, so that their lists must wait.
-    package var isIndexing: Bool { backfill.isBehind }
 
     /// Lists the held numbers in the order of their digits. Only system administrators and auditors can.
     package func list(caller: Caller) async throws(RequestFailure) -> [NumberRecord] {
         try records.authorize(.listHoldings, caller: caller, resource: .common)
-        let held: [NumberRecord] = try await keys().compactMap { records.local($0)?.record }
+        let held: [NumberRecord] = await keys().compactMap { records.local($0)?.record }
         return held.filter { caller.oversees($0.ocn) }
     }
 
-    func keys(besides skipped: Set<RegisterKey> = []) async throws(RequestFailure) -> [RegisterKey] {
-        try await backfill.finish()
+    func keys(besides skipped: Set<RegisterKey> = []) async -> [RegisterKey] {
         var numbers: Set<TelephoneNumber> = []
         // An earlier release drops the lock when a number changes hands, but the hold stays in force.
         for prefix in [IndexPrefix.legalHold, .updateLock, .pastHold].map(\.bytes) {

@@ -1,5 +1,5 @@
 extension Hooks {
-    private var finished: LogMark { LogMark(records: records, prefix: IndexPrefix.finishedEvents.bytes) }
+    private var finished: LogMark { LogMark(records: records, prefix: NotePrefix.finishedEvents.bytes) }
 
     /// Returns the stored position in this node's replication log through which no event remains to be sent.
     package func finishedPosition() async -> UInt64? { await finished.load() }

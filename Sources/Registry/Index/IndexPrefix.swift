@@ -1,8 +1,9 @@
 /// The first bytes of each kind of index row, with the layout of the rest of the row.
 ///
 /// No prefix may be the start of another, or a scan for one kind would return rows of both. The compiler rejects equal
-/// prefixes, and `IndexPrefixTests` rejects the others. Rows are stored, so a released prefix never changes.
-/// Nothing reads `eF`, `eI`, `eN` and `eQ`, but older stores have such rows, so they can't be used again.
+/// prefixes, and `IndexPrefixTests` rejects the others. A `NotePrefix` counts too.
+/// Any change to the rows needs a new `RegistryIndex.version`. A downgrade hands them to the previous release, which reads
+/// `eB` and `eK` as its own.
 ///
 /// A `time` is 15 digits of milliseconds since 1970. In a list that is sorted newest first, it is subtracted from
 /// 999,999,999,999,999. The `id` of a port order, reversal or merger is in base 32.
@@ -123,33 +124,13 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     case unfinishedMerger = "Mr"
     /// `key " " version`: a record with a pending erasure, and the version that ordered it.
     case erasure = "z"
+    /// `label "@" name 0 key`: a record by an email address that any of its versions has. See `forEachAddressRow`.
+    case address = "u"
 
     // MARK: The administration log
 
-    /// See `ActRow`: a version that a system administrator wrote. `IndexBackfill` removes the row after a year.
+    /// See `ActRow`: a version that a system administrator wrote. `AdministrationLog` removes the row after a year.
     case administrativeAct = "A"
-
-    // MARK: What a node derives in the background
-
-    /// `position`: how much of this store's replication log has the rows that earlier releases didn't write.
-    case backfilledThrough = "eB"
-    /// See `ThousandCount`: the counts of a thousand numbers.
-    case thousandCount = "eT"
-    /// `position`: how much of this store's replication log those counts cover.
-    case countedThrough = "eC"
-
-    // MARK: Sealed values
-
-    /// `name`: a company key whose values were left out of the index, because this node didn't have it.
-    case unindexedKey = "eK"
-    /// `node " " keys " " position`: how much of this store's replication log `Handover` has covered.
-    case handedOver = "eO"
-    /// `node " " charter " " position`: how far `SealingPass` has come in the log.
-    case sealedThrough = "eS"
-    /// `node`: `SealingPass` may have replaced rows that are still in the files.
-    case unpurged = "eP"
-    /// `position`: how much of this store's replication log has no webhook event left to send.
-    case finishedEvents = "eW"
 }
 
 extension IndexPrefix {

@@ -1,7 +1,6 @@
 import Numbering
 
-/// Index rows that form the queue of notices to send. Each row is derived from the change that causes the notice, and
-/// is written in the same batch.
+/// Index rows that form the queue of notices to send. Each row is derived from the change that causes the notice.
 ///
 /// A row is kept after its version is superseded, so that a later change never cancels a pending message. Senders scan
 /// the rows of the last three days, and `Registry.forgetNotices` deletes rows that are more than four days old.

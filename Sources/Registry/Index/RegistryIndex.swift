@@ -3,31 +3,36 @@ import Paxos
 import Replication
 import Wire
 
-/// The secondary index. Each node's store derives these rows from the record versions that it holds.
+/// The secondary index. Each node's store derives these rows from the chosen versions that it holds.
 /// `IndexPrefix` lists the kinds of rows.
 ///
 /// States and types are one letter each. The "." character sorts before the digits, so an OCN's rows are contiguous and
 /// sorted by the numbers' digits. A row is only a hint, and the record is authoritative. Rows reflect the stored state
 /// and type, so a number whose reservation or aging period has expired still appears in its old state.
 public enum RegistryIndex {
+    /// A node rebuilds an index that has another version. `IndexVersionTests` notices most changes that need a new one.
+    package static let version: Int = 1
+
     private static let stop = UInt8(ascii: ".")
     /// The separator after a reference, which never contains a newline.
     private static let lineEnd = UInt8(ascii: "\n")
     /// Where the word begins in a row of `WordIndex`, after the prefix and the OCN.
     static let wordStart = 5
 
-    /// Returns the index rows for a version, except those of `WordIndex`. This is a pure function.
-    @Sendable
-    public static func rows(of key: RegisterKey, _ version: Version) -> [[UInt8]] {
-        var rows = recordRows(of: key, version)
-        if let act = ActRow(of: key, version) { rows.append(act.bytes) }
-        return rows
+    /// Calls `body` with the rows of a version's record, in which the indexed values are open.
+    static func forEachRow(of key: RegisterKey, _ version: Version, _ body: (UnsafeRawBufferPointer) -> Void) {
+        if RegisterKeys.kind(of: key) != .number {
+            for row in recordRows(of: key, version) { row.withUnsafeBytes(body) }
+        } else if let listing = try? RecordCodec.decodeListing(version.content) {
+            // An unreadable record has no rows, and a lookup by number reports it as damaged.
+            for row in numberRows(of: listing, version) { row.withUnsafeBytes(body) }
+            WordIndex.forEachRow(of: listing, body)
+        }
+        ActRow(of: key, version)?.bytes.withUnsafeBytes(body)
     }
 
     private static func recordRows(of key: RegisterKey, _ version: Version) -> [[UInt8]] {
         switch RegisterKeys.kind(of: key) {
-        case .number:
-            return numberRows(of: version)
         case .block:
             return (try? RecordCodec.decodeBlockListing(version.content)).map { rows(of: $0) } ?? []
         case .customer:
@@ -50,10 +55,8 @@ public enum RegistryIndex {
         }
     }
 
-    private static func numberRows(of version: Version) -> [[UInt8]] {
-        guard let listing = listing(version.content), listing.state != .available || listing.hasProtection else {
-            return []
-        }
+    private static func numberRows(of listing: NumberListing, _ version: Version) -> [[UInt8]] {
+        guard listing.state != .available || listing.hasProtection else { return [] }
         // Decode the full record only if the number has port protection data, or is aging or reserved. All other
         // numbers cause no notices and have no PIN, contact or expiration.
         guard listing.hasProtection || listing.state == .aging || listing.state == .reserved,
@@ -74,12 +77,6 @@ public enum RegistryIndex {
     @Sendable
     public static func keepsHistory(of key: RegisterKey) -> Bool {
         !MessageMarks.isKey(key) && !key.text.hasPrefix(RegisterKeys.routeClaimPrefix)
-    }
-
-    /// Decodes the indexed fields of a number's record, or returns `nil` if the record is unreadable. An unreadable
-    /// record is not indexed, and a lookup by number reports it as damaged.
-    static func listing(_ content: [UInt8]) -> NumberListing? {
-        do throws(WireError) { return try RecordCodec.decodeListing(content) } catch { return nil }
     }
 
     private static func rows(of record: NumberListing) -> [[UInt8]] {
@@ -117,7 +114,7 @@ public enum RegistryIndex {
     @Sendable
     public static func lastingRows(of rows: [[UInt8]]) -> [[UInt8]] {
         rows.compactMap { row in
-            if isNotice(row) || row.starts(with: ActRow.prefix) || IndexPrefix(of: row) == .unindexedKey { return row }
+            if outlivesErasure(row) || IndexPrefix(of: row) == .address { return row }
             if let certificate = pastCertificate(row) { return certificate }
             if let kind = IndexPrefix(of: row), kind == .legalHold || kind == .updateLock {
                 return IndexPrefix.pastHold.bytes + row.dropFirst(kind.bytes.count)
@@ -161,12 +158,7 @@ public enum RegistryIndex {
     /// The row prefix for an OCN's numbers that have the given search word. If `digits` is a complete number, the
     /// result is a complete index row.
     static func words(of ocn: OCN, _ word: [UInt8], digits: String) -> [UInt8] {
-        var digits = digits
-        var row = row(.numberByWord, ocn, "", spare: SearchWords.maximumLength + 1 + digits.utf8.count)
-        row += word
-        row.append(stop)
-        digits.withUTF8 { row.append(contentsOf: $0) }
-        return row
+        words(of: ocn, beginningWith: word) + [stop] + digits.utf8
     }
 
     /// The prefix for an OCN's numbers that have a reference and start with `digits`.
@@ -199,11 +191,11 @@ public enum RegistryIndex {
             ? RegisterKey(checking: String(decoding: row.dropFirst(), as: UTF8.self)) : nil
     }
 
-    /// Starts a row, with room for the `spare` bytes that the caller appends.
-    private static func row(_ prefix: IndexPrefix, _ ocn: OCN, _ rest: String, spare: Int = 3) -> [UInt8] {
+    /// Starts a row, with room for a holding's state and type.
+    private static func row(_ prefix: IndexPrefix, _ ocn: OCN, _ rest: String) -> [UInt8] {
         var rest = rest
         var row: [UInt8] = []
-        row.reserveCapacity(5 + rest.utf8.count + spare)
+        row.reserveCapacity(5 + rest.utf8.count + 3)
         for byte in prefix.rawValue.utf8 { row.append(byte) }
         withUnsafeBytes(of: ocn.packed.bigEndian) { row.append(contentsOf: $0) }
         rest.withUTF8 { row.append(contentsOf: $0) }

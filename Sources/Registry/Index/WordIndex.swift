@@ -1,13 +1,10 @@
 import Numbering
-import Paxos
-import Replication
 import Wire
 
-/// The index rows for `SearchWords`. No rule depends on them, so a store may write them after it acknowledges a change.
-public enum WordIndex {
-    public static let prefix = IndexPrefix.numberByWord.bytes
-    /// The word that gets no row. It ends nearly every location, so it wouldn't narrow a search. The rows that
-    /// earlier releases wrote for it are never read, and only an erasure deletes them.
+/// The index rows for `SearchWords`.
+enum WordIndex {
+    private static let prefix = IndexPrefix.numberByWord.bytes
+    /// The word that gets no row. It ends nearly every location, so it wouldn't narrow a search.
     private static let country = Array("USA".utf8)
 
     /// Stands for the words that have no row: those beyond a number's first `SearchWords.maximumCount`, and all those
@@ -16,23 +13,32 @@ public enum WordIndex {
     /// The prefix of the rows of the numbers that have words but no carrier.
     static let withoutCarrier = prefix + "----".utf8 + marker + ".".utf8
 
-    /// Calls `body` with each row of a version. This is a pure function.
-    @Sendable
-    public static func forEachRow(of key: RegisterKey, _ version: Version, _ body: ([UInt8]) -> Void) {
-        guard RegisterKeys.kind(of: key) == .number, let record = RegistryIndex.listing(version.content),
-            record.state != .available
-        else { return }
-        var words = SearchWords.words(of: record)
-        guard !words.isEmpty else { return }
-        guard let ocn = record.ocn else { return body(withoutCarrier + record.number.digits.utf8) }
-        if words.count == SearchWords.maximumCount { words.append(marker) }
-        // The rows differ only in their word, so they share one buffer.
-        var row = RegistryIndex.words(of: ocn, [], digits: record.number.digits)
-        var place = RegistryIndex.wordStart..<RegistryIndex.wordStart
-        for word in words where word != country {
-            row.replaceSubrange(place, with: word)
-            place = place.lowerBound..<place.lowerBound + word.count
-            body(row)
+    /// Calls `body` with each row of a number.
+    static func forEachRow(of record: NumberListing, _ body: (UnsafeRawBufferPointer) -> Void) {
+        guard record.state != .available else { return }
+        let number: TelephoneNumber = record.number
+        guard let ocn = record.ocn else {
+            if !SearchWords.words(of: record).isEmpty { (withoutCarrier + number.digits.utf8).withUnsafeBytes(body) }
+            return
+        }
+        // Every node does this for every number, so the rows share one buffer. They differ only in their word.
+        let start: Int = RegistryIndex.wordStart
+        withUnsafeTemporaryAllocation(byteCount: start + SearchWords.maximumLength + 16, alignment: 1) { row in
+            row[0] = prefix[0]
+            row.storeBytes(of: ocn.packed.bigEndian, toByteOffset: 1, as: UInt32.self)
+            number.withDigits(after: UInt8(ascii: ".")) { digits in
+                func add(_ word: UnsafeBufferPointer<UInt8>) {
+                    guard word.count != country.count || !word.elementsEqual(country) else { return }
+                    let middle: Int = start + word.count
+                    UnsafeMutableRawBufferPointer(rebasing: row[start...]).copyMemory(
+                        from: UnsafeRawBufferPointer(word)
+                    )
+                    UnsafeMutableRawBufferPointer(rebasing: row[middle...]).copyMemory(from: digits)
+                    body(UnsafeRawBufferPointer(rebasing: row[..<(middle + digits.count)]))
+                }
+                let count: Int = SearchWords.forEachWord(of: record, add)
+                if count == SearchWords.maximumCount { marker.withUnsafeBufferPointer(add) }
+            }
         }
     }
 

@@ -21,8 +21,8 @@ public protocol LocalView {
     /// Returns those of a register's versions that this node has, as it stores them.
     func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) -> [Version]
 
-    /// Returns the index rows that begin with `prefix`, starting at the first one that is not less than `first`. Like
-    /// all index rows, the returned rows are hints and may be stale.
+    /// Returns the index rows that begin with `prefix`, starting at the first one that is not less than `first`. A record
+    /// can change after that, so check each row against it.
     func index(prefix: [UInt8], from first: [UInt8]) -> any IndexRows
 
     /// Returns up to `limit` index rows that begin with `prefix` and sort before `end`, in descending order.
@@ -31,10 +31,8 @@ public protocol LocalView {
     /// Returns up to `limit` register keys that begin with `prefix` and sort before `end`, in descending order.
     func registerKeys(prefix: [UInt8], before end: [UInt8], limit: Int) -> [RegisterKey]
 
-    /// Examines `limit` current or earlier versions, and returns the keys of those whose content is wanted. The first
-    /// cursor is empty, and `next` is `nil` at the end.
-    func keys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool, from cursor: [UInt8], limit: Int)
-        -> (keys: [RegisterKey], next: [UInt8]?)
+    /// Returns up to `limit` notes that begin with `prefix`, starting at the first one that is not less than `first`.
+    func notes(prefix: [UInt8], from first: [UInt8], limit: Int) -> [[UInt8]]
 
     /// Returns the entries of the replication log after a position, whether or not they are chosen yet. The view shows
     /// every change through `settledThrough`, also after a crash.

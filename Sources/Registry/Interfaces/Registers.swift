@@ -42,11 +42,11 @@ public protocol Registers: Sendable {
     /// a `Scan`.
     func reading<Result: Sendable>(_ search: @escaping @Sendable (any LocalView) -> Result) async -> Result
 
-    /// Whether the local store is intact there. Work that can wait asks first, because reading damage stops the node.
-    func canReadHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> Bool
+    /// How far this node has come in rebuilding its index, or `nil` if that is whole. Reading it meanwhile blocks.
+    var indexRebuildPercent: Int? { get }
 
-    /// Adds index rows on this node, for versions that it stored before such rows existed.
-    func addIndex(_ rows: [[UInt8]]) async
+    /// Removes and adds this node's notes in one write. See `NotePrefix`.
+    func replaceNotes(_ old: [[UInt8]], with new: [[UInt8]]) async
 
     /// Deletes obsolete index rows on this node. `rows` must not include any row by which a record's current
     /// version is still looked up.

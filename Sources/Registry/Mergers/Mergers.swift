@@ -1,7 +1,6 @@
 import Formats
 import Numbering
 import Replication
-import Synchronization
 import Wire
 
 /// Runs carrier mergers (SPID migrations), which move one carrier's records to another. See `docs/guides/MERGERS.md`.
@@ -10,8 +9,6 @@ public final class Mergers: Sendable {
     let erasures: Erasures
     private let counts: KeptCounts
     package let scheduler: Scheduler
-    /// The mergers that were unfinished at the first look. An earlier release wrote no index row for an incomplete fence.
-    private let inherited = Mutex<[RegisterKey]?>(nil)
 
     init(records: Records, erasures: Erasures, counts: KeptCounts, scheduler: Scheduler) {
         self.records = records
@@ -195,18 +192,8 @@ public final class Mergers: Sendable {
 
     /// Returns the mergers that are running, or whose fence is not complete.
     func unfinished() async -> [RegisterKey] {
-        func keys(under prefix: [UInt8]) async -> [RegisterKey] {
-            await records.registers.scan(index: prefix).whole.collected()
-                .compactMap(RegistryIndex.trailingID).map { RegisterKeys.key(merger: $0) }
-        }
-        if inherited.withLock({ $0 == nil }) {
-            let found = await keys(under: RegistryIndex.mergers).filter {
-                records.local($0, as: MergerRecord.self)?.record.deactivation != nil
-            }
-            inherited.withLock { $0 = found }
-        }
-        let listed = await keys(under: RegistryIndex.unfinishedMergers)
-        return listed + inherited.withLock { $0 ?? [] }.filter { !listed.contains($0) }
+        await records.registers.scan(index: RegistryIndex.unfinishedMergers).whole.collected()
+            .compactMap(RegistryIndex.trailingID).map { RegisterKeys.key(merger: $0) }
     }
 
     /// Moves what this node knows that a completed merger has left behind.

@@ -32,8 +32,9 @@ extension Messages {
     /// Whether a node that has just started can derive messages. One that sends privately waits for what it missed, or
     /// it would skip a message whose recipient it doesn't know yet.
     package var hasCaughtUp: Bool {
-        !sendsPrivately
-            || records.tables.isLoaded && records.status.isQuorumReachable && records.status.isCaughtUp
+        records.stored.indexRebuildPercent == nil
+            && (!sendsPrivately
+                || records.tables.isLoaded && records.status.isQuorumReachable && records.status.isCaughtUp)
     }
 
     /// Returns the ID of a message to a sealed address, because its usual ID would confirm a guess. A message that was

@@ -30,8 +30,6 @@ public struct HoldingsQuery: Hashable, Sendable {
     public var asOf: Timestamp?
     /// Whether the search also matches tags, which are private to the carrier.
     var findsTags = true
-    /// Whether the index is known to have the rows of `WordIndex.marker`, which an earlier release didn't write.
-    var hasMarkers = false
     /// Whether to sort by number even in a word search. Sorting a word search by number is slower.
     var isByNumber = false
     /// Whether to list the highest number first. Lists of the past are always ascending.
@@ -60,11 +58,11 @@ public struct HoldingsQuery: Hashable, Sendable {
     var readsEveryRecord: Bool { tag != nil || custom != nil || release != nil }
 
     /// The words that a number with the wanted tag has in the index, unless it has the marker.
-    var tagWords: [[UInt8]] { hasMarkers ? SearchWords.words(in: tag ?? "").filter(WordIndex.covers) : [] }
+    var tagWords: [[UInt8]] { SearchWords.words(in: tag ?? "").filter(WordIndex.covers) }
 
     /// Whether the word index can find the matches among all carriers' numbers.
     var usesWords: Bool {
-        hasMarkers && asOf == nil && !isDescending && !(tagWords + (text?.indexedWords ?? [])).isEmpty
+        asOf == nil && !isDescending && !(tagWords + (text?.indexedWords ?? [])).isEmpty
     }
 
     /// How many present records one page or count may read in vain.

@@ -80,10 +80,7 @@ struct HoldingsSearch: Sendable {
             let found = view.indexRows(prefix: source.prefix, before: end, limit: limit)
             let rows = found.compactMap(RegistryIndex.read)
             batch.rows = found.count
-            // A number can have two index rows while a change is pending.
-            for row in rows where query.admits(row) && batch.candidates.last?.cursor.number != row.number {
-                batch.candidates.append(Candidate(row))
-            }
+            batch.candidates = rows.filter(query.admits).map(Candidate.init)
             last = rows.last?.number
         }
         if batch.rows == limit { batch.end = last.map { HoldingsCursor(number: $0) } }
@@ -121,11 +118,7 @@ struct HoldingsSearch: Sendable {
                 batch.rows += walk.advance(to: source.row(at: String(decoding: next, as: UTF8.self), filters.word))
                 continue
             }
-            if query.admits(here) {
-                let candidate = Candidate(here)
-                // A number can have two index rows while a change is pending.
-                if batch.candidates.last?.cursor != candidate.cursor { batch.candidates.append(candidate) }
-            }
+            if query.admits(here) { batch.candidates.append(Candidate(here)) }
             walk.next()
         }
         return batch

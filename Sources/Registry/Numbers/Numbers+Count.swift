@@ -82,7 +82,7 @@ extension HoldingsSearch {
         for candidate in batch.candidates where seen.insert(candidate.cursor.number).inserted {
             if isLikely(candidate) { likely.append(candidate) } else { doubtful.append(candidate) }
         }
-        // A version that loses a race leaves its rows, so rows alone can only tell that there are very many.
+        // A row doesn't show every filter, so rows alone can only tell that there are very many.
         let checked: [RegisterKey] = batch.end == nil ? likely.map { RegisterKeys.key($0.cursor.number) } : []
         var total = ListTotal(count: likely.count - checked.count, isExact: batch.end == nil)
         let unread = doubtful.filter { $0.record == nil }.map { RegisterKeys.key($0.cursor.number) }

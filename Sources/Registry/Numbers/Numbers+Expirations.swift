@@ -10,26 +10,11 @@ extension Numbers {
             RegistryIndex.expiringNumber(of: $0).map { RegisterKeys.key($0) }
         }
         let options = BackgroundTask.Options(every: .milliseconds(500), concurrency: 2, batchSize: WorkList.pageSize)
-        return expiration("expirations", options, rows)
-    }
-
-    /// Looks through all reserved and aging numbers. The versions that earlier releases wrote have no index row for their
-    /// expiration.
-    package var unindexedExpiration: BackgroundTask {
-        let prefixes = [NumberState.reserved, .aging].map { RegistryIndex.numbers(in: $0, digits: "") }
-        return expiration(
-            "unindexed-expirations",
-            .init(every: .seconds(86_400), after: .seconds(60), batchSize: WorkList.pageSize),
-            .indexSweep(prefixes) { RegistryIndex.read($0).map { RegisterKeys.key($0.number) } }
-        )
-    }
-
-    private func expiration(_ name: String, _ options: BackgroundTask.Options, _ list: WorkList) -> BackgroundTask {
-        BackgroundTask(
-            name,
+        return BackgroundTask(
+            "expirations",
             on: records,
             options,
-            list: list,
+            list: rows,
             due: { [records] item in
                 guard let record = item.record(as: NumberRecord.self), record.hasLapsed(at: records.now),
                     let end = record.stateUntil

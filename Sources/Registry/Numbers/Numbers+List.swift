@@ -74,7 +74,6 @@ extension Numbers {
     /// Checks a query as `refusalOfListing` does, and replaces a customer's reference with the customer's ID.
     func refusalOfSearch(_ query: inout HoldingsQuery, caller: Caller) async -> Refusal? {
         if let refusal = refusalOfListing(&query, caller: caller) { return refusal }
-        query.hasMarkers = backfill.isDone
         if query.release != nil {
             let requesters = await releasers(for: caller, at: query.ocn)
             query.release?.requesters = requesters

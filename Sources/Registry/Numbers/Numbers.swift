@@ -14,7 +14,6 @@ public final class Numbers: Sendable {
     var policy: NumberingPolicy { records.tables.policy.numbering }
     let quota: PoolQuota
     let counts: KeptCounts
-    let backfill: IndexBackfill
     let places: any PlaceDirectory
     let certificates: any NumberCertificateChecking
     private let endedCertificates: EndedCertificates
@@ -26,7 +25,6 @@ public final class Numbers: Sendable {
         routes: Routes,
         quota: PoolQuota,
         counts: KeptCounts,
-        backfill: IndexBackfill,
         places: any PlaceDirectory,
         certificates: any NumberCertificateChecking,
         endedCertificates: EndedCertificates
@@ -37,7 +35,6 @@ public final class Numbers: Sendable {
         self.routes = routes
         self.quota = quota
         self.counts = counts
-        self.backfill = backfill
         self.places = places
         self.certificates = certificates
         self.endedCertificates = endedCertificates

@@ -25,7 +25,6 @@ extension PortOrders {
                 RegistryIndex.portOrder(of: row).map { RegisterKeys.key(portOrder: $0) }
             },
             due: { item in
-                // The row may be from a version that lost a race.
                 guard let order = item.record(as: PortRecord.self), let time = RegistryIndex.nextStep(of: order)
                 else { return nil }
                 return Due(since: time, by: .inTurn(order.id.low))
@@ -37,8 +36,18 @@ extension PortOrders {
         )
     }
 
-    /// Brings the numbers of all open orders up to date. Earlier releases neither copied approvals and due dates to the
+    /// Migrates the orders of earlier releases, once for each store. They neither copied approvals and due dates to the
     /// numbers nor marked the order as needing it.
+    func copyOpenOrdersOnce() async {
+        let note: [UInt8] = NotePrefix.copiedOrders.bytes
+        guard await records.stored.scan(notes: note).first(1).isEmpty else { return }
+        while (try? await Task.sleep(for: .milliseconds(500))) != nil {
+            guard records.isReady, records.isCurrent, await copyOpenOrders(), records.hasRoom else { continue }
+            return await records.stored.replaceNotes([], with: [note])
+        }
+    }
+
+    /// Brings the numbers of all open orders up to date.
     ///
     /// - Returns: Whether all the numbers are now up to date.
     package func copyOpenOrders() async -> Bool {

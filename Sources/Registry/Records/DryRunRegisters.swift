@@ -42,13 +42,12 @@ struct DryRunRegisters: Registers {
     /// A dry run writes nothing, so there is nothing to observe.
     func observe(kinds: Set<Character>, _ handler: @escaping @Sendable (RegisterKey, Accepted) -> Void) {}
 
-    /// A dry run changes no index rows.
-    func addIndex(_ rows: [[UInt8]]) async {}
+    /// A dry run changes no notes or index rows.
+    func replaceNotes(_ old: [[UInt8]], with new: [[UInt8]]) async {}
     func forgetIndex(_ rows: [[UInt8]]) async {}
 
     /// A dry run does no background work.
     func displaced(limit: Int) async -> [DisplacedValue] { [] }
-    func canReadHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> Bool { false }
 
     func forget(_ displaced: DisplacedValue) async {}
     func sealHistory(with seal: @escaping Redaction.Seal) {}
@@ -62,6 +61,8 @@ struct DryRunRegisters: Registers {
     var status: ReplicaStatus { registers.status }
 
     var isTimeCertain: Bool { registers.isTimeCertain }
+
+    var indexRebuildPercent: Int? { registers.indexRebuildPercent }
 
     func read(_ key: RegisterKey, timeout: Duration) async -> Outcome {
         await registers.read(key, timeout: timeout)

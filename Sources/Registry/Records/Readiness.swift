@@ -31,8 +31,14 @@ public struct Readiness: Hashable, Sendable {
     /// Why the local replica, and so the node's routes, may lack changes, or `nil` if it is current.
     package var staleness: String? { isCurrent ? nil : problem ?? Slowness.disk.text }
 
-    init(_ status: ReplicaStatus, isLoaded: Bool, lastingProblem: String?, timeout: Duration, outdated: () -> [NodeID])
-    {
+    init(
+        _ status: ReplicaStatus,
+        isLoaded: Bool,
+        indexPercent: Int?,
+        lastingProblem: String?,
+        timeout: Duration,
+        outdated: () -> [NodeID]
+    ) {
         reads = isLoaded && lastingProblem == nil && status.isQuorumReachable
         changes = reads && status.isCurrent && status.canChange
         if let lastingProblem {
@@ -41,6 +47,8 @@ public struct Readiness: Hashable, Sendable {
             problem = Self.problem(refusing: peers)
         } else if isLoaded {
             problem = changes ? nil : Self.problem(status)
+        } else if let indexPercent {
+            problem = "this node is rebuilding its index: \(indexPercent)% done"
         } else if status.reachablePeers.isEmpty, !status.memberPeers.isEmpty {
             problem = "this node can't reach any other node yet"
         } else {
@@ -98,6 +106,7 @@ extension Records {
         return Readiness(
             status,
             isLoaded: tables.isLoaded,
+            indexPercent: stored.indexRebuildPercent,
             lastingProblem: lastingProblem(status),
             timeout: limits.commandTimeout
         ) {

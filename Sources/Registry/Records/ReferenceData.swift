@@ -20,6 +20,8 @@ public final class ReferenceData: Sendable {
     let companies = CompanyTables()
     let defaultLRNUsers = LRNUsers()
     private let tables: Mutex<Tables>
+    private let loaded: Atomic<Bool> = Atomic(false)
+    private let loadedForCalls: Atomic<Bool> = Atomic(false)
 
     private struct Tables {
         var areaCodes: [AreaCode: Versioned<AreaCodeRecord>] = [:]
@@ -32,7 +34,6 @@ public final class ReferenceData: Sendable {
         var sessions: [Identifier: Versioned<SessionRecord>] = [:]
         /// The session count at which expired sessions are next pruned.
         var sessionLimit = 1_024
-        var isLoaded = false
     }
 
     /// An API key together with the `Caller` that it represents, so that the `Caller` is built only once.
@@ -197,11 +198,17 @@ public final class ReferenceData: Sendable {
 
     // MARK: - Keeping up
 
-    /// Whether the tables contain everything that was in the store at startup.
-    public var isLoaded: Bool { tables.withLock { $0.isLoaded } }
+    /// Whether the tables contain everything that was in the store at startup, and the index is whole.
+    public var isLoaded: Bool { loaded.load(ordering: .acquiring) }
+
+    /// Whether the node has what a route lookup needs, which reads no index.
+    package var isLoadedForCalls: Bool { loadedForCalls.load(ordering: .acquiring) }
+
+    func markLoadedForCalls() { loadedForCalls.store(true, ordering: .releasing) }
 
     func markLoaded() {
-        tables.withLock { $0.isLoaded = true }
+        markLoadedForCalls()
+        loaded.store(true, ordering: .releasing)
     }
 
     /// Applies a chosen version unless a newer one is present. Unreadable versions are ignored.

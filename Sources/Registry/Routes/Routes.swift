@@ -29,7 +29,7 @@ public final class Routes: Sendable {
     /// and its store has lost no data. A node that is partitioned later keeps answering.
     public var problem: String? {
         let catchingUp = "this node is still catching up"
-        guard records.tables.isLoaded else { return catchingUp }
+        guard records.tables.isLoadedForCalls else { return catchingUp }
         let status = records.status
         if let problem = records.lastingProblem(status) { return problem }
         return status.standing == .voting && status.wasNearPeer ? nil : catchingUp

@@ -37,14 +37,11 @@ extension Registers {
         }
     }
 
-    /// The keys of the registers with a current or earlier version whose content is wanted. A key can appear several
-    /// times. This scan reads the whole store.
-    package func scan(keysWithContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool)
-        -> Scan<[RegisterKey]>
-    {
-        Scan(self, from: [UInt8]()) { view, cursor, limit in
-            let (keys, next) = view.keys(withContent: isWanted, from: cursor, limit: limit)
-            return (keys, limit, next)
+    /// This node's notes that begin with `prefix`, in order.
+    package func scan(notes prefix: [UInt8]) -> Scan<[[UInt8]]> {
+        Scan(self, from: prefix) { view, first, limit in
+            let notes: [[UInt8]] = view.notes(prefix: prefix, from: first, limit: limit)
+            return (notes, notes.count, notes.count < limit ? nil : notes.last.map { $0 + [0] })
         }
     }
 }

@@ -16,15 +16,13 @@ package enum WorkList: Sendable {
     case keys(@Sendable () async -> [RegisterKey])
     /// Every record under these key prefixes. A sweep is slow, so it is never made only to count the backlog.
     case sweep(@Sendable () -> [String])
-    /// A sweep of the records that the index rows under these prefixes name.
-    case indexSweep([[UInt8]], key: @Sendable ([UInt8]) -> RegisterKey?)
 
     static let pageSize = 500
 
     var isSweep: Bool {
         switch self {
         case .index, .keys: false
-        case .sweep, .indexSweep: true
+        case .sweep: true
         }
     }
 
@@ -51,10 +49,6 @@ package enum WorkList: Sendable {
                     let items = page.map { WorkItem(key: $0.key, version: $0.accepted.version) }
                     guard await take(items) else { return false }
                 }
-            }
-        case .indexSweep(let prefixes, let key):
-            for prefix in prefixes {
-                guard await WorkList.index(prefix, key: key).forEachPage(in: records, take) else { return false }
             }
         }
         return true

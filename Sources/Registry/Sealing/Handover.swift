@@ -149,15 +149,15 @@ final class Handover: Sendable {
     // MARK: - The mark
 
     /// A copy of the store has the marks of the node that it came from.
-    private var ownRows: [UInt8] { IndexPrefix.handedOver.row("\(records.node) ") }
+    private var ownNotes: [UInt8] { NotePrefix.handedOver.note("\(records.node) ") }
 
     private func prefix(under charter: UInt64) -> [UInt8] {
-        ownRows + "\(charter):\(records.keyring.keys.map(\.description).joined()) ".utf8
+        ownNotes + "\(charter):\(records.keyring.keys.map(\.description).joined()) ".utf8
     }
 
     private func position(under prefix: [UInt8]) async -> UInt64 {
         if let known = mark.withLock({ $0 }), known.prefix == prefix { return known.position }
-        return await LogMark(records: records, prefix: prefix).load(clearing: ownRows) ?? 0
+        return await LogMark(records: records, prefix: prefix).load(clearing: ownNotes) ?? 0
     }
 }
 

@@ -5,40 +5,29 @@ import Wire
 
 /// A node's index has the private values that the node can read, in plain text, and nothing of the others.
 extension Keyring {
-    /// Returns a version's index rows, except those of `WordIndex`. This is a pure function.
-    package func indexRows(of key: RegisterKey, _ version: Version) -> [[UInt8]] {
-        var lacking: [CompanyKeyName] = []
-        var rows = RegistryIndex.rows(of: key, indexed(key, version, in: .rows, lacking: &lacking))
-        for name in lacking { rows.append(RegistryIndex.unindexedRow(name)) }
-        return rows
+    /// Names what the index is derived by. A node that starts with other rules or other keys rebuilds its index.
+    package var indexVersion: String {
+        (["\(RegistryIndex.version)"] + keys.map(\.publicKey.name.description).sorted()).joined(separator: " ")
     }
 
-    package func forEachWordRow(of key: RegisterKey, _ version: Version, _ body: ([UInt8]) -> Void) {
-        var lacking: [CompanyKeyName] = []
-        WordIndex.forEachRow(of: key, indexed(key, version, in: .words, lacking: &lacking), body)
+    /// Calls `body` with each index row of a version. This is a pure function.
+    package func forEachIndexRow(of key: RegisterKey, _ version: Version, _ body: (UnsafeRawBufferPointer) -> Void) {
+        RegistryIndex.forEachRow(of: key, indexed(key, version), body)
+        RegistryIndex.forEachAddressRow(of: key, version, body)
+        RegistryIndex.erasureRow(of: key, version)?.withUnsafeBytes(body)
     }
 
-    /// Opens only the values from which one part of the index is built. The rows record the missing keys for both.
-    private func indexed(
-        _ key: RegisterKey,
-        _ version: Version,
-        in part: PrivateLayout.IndexPart,
-        lacking: inout [CompanyKeyName]
-    ) -> Version {
-        guard version.mayHaveSealedValues, let layout = PrivateLayout.of(key) else { return version }
+    /// Returns the rows by which 0.6.0 knows that it must index the values of a key, should it get that key later.
+    package func rowsOfMissingKeys(in charter: Charter) -> [[UInt8]] {
+        charter.keys.values.joined().filter { !has($0) }.map { Array("eK\($0.name)".utf8) }
+    }
+
+    /// Opens only the values from which the index is built.
+    private func indexed(_ key: RegisterKey, _ version: Version) -> Version {
+        guard !keys.isEmpty, version.mayHaveSealedValues, let layout = PrivateLayout.of(key) else { return version }
         let content = layout.rewriting(version.content) { value in
-            guard let index = value.slot.index, index == part || part == .rows else { return nil }
-            let readers = Envelope.readers(of: value)
-            guard hasKey(among: readers) else {
-                for name in readers where !lacking.contains(name) { lacking.append(name) }
-                return nil
-            }
-            return index == part ? opened(value) : nil
+            value.slot.isIndexed && hasKey(among: Envelope.readers(of: value)) ? opened(value) : nil
         }
         return version.showing(content)
     }
-}
-
-extension RegistryIndex {
-    static func unindexedRow(_ key: CompanyKeyName) -> [UInt8] { IndexPrefix.unindexedKey.row(key.description) }
 }

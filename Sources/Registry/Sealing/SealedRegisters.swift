@@ -123,12 +123,13 @@ final class SealedRegisters: Registers {
     var status: ReplicaStatus { stored.status }
     var isTimeCertain: Bool { stored.isTimeCertain }
     var mayLackOwnChoice: Bool { stored.mayLackOwnChoice }
+    var indexRebuildPercent: Int? { stored.indexRebuildPercent }
 
     func fence(through round: UInt64, timeout: Duration) async -> Bool {
         await stored.fence(through: round, timeout: timeout)
     }
     func catchUpWithMajority(timeout: Duration) async -> Bool { await stored.catchUpWithMajority(timeout: timeout) }
-    func addIndex(_ rows: [[UInt8]]) async { await stored.addIndex(rows) }
+    func replaceNotes(_ old: [[UInt8]], with new: [[UInt8]]) async { await stored.replaceNotes(old, with: new) }
     func forgetIndex(_ rows: [[UInt8]]) async { await stored.forgetIndex(rows) }
     func displaced(limit: Int) async -> [DisplacedValue] { await stored.displaced(limit: limit) }
     func forget(_ displaced: DisplacedValue) async { await stored.forget(displaced) }
@@ -136,10 +137,6 @@ final class SealedRegisters: Registers {
     func sealHistory(with seal: @escaping Redaction.Seal) { stored.sealHistory(with: seal) }
     func redactHistory(of keys: [RegisterKey]) async -> Bool { await stored.redactHistory(of: keys) }
     func purgeFiles() async -> Bool { await stored.purgeFiles() }
-
-    func canReadHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> Bool {
-        await stored.canReadHistory(key, numbers)
-    }
 }
 
 private struct OpenedView: LocalView {
@@ -161,10 +158,8 @@ private struct OpenedView: LocalView {
         stored.skim(prefix: prefix, after: after, limit: limit, body)
     }
 
-    func keys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool, from cursor: [UInt8], limit: Int)
-        -> (keys: [RegisterKey], next: [UInt8]?)
-    {
-        stored.keys(withContent: isWanted, from: cursor, limit: limit)
+    func notes(prefix: [UInt8], from first: [UInt8], limit: Int) -> [[UInt8]] {
+        stored.notes(prefix: prefix, from: first, limit: limit)
     }
 
     func acceptances(after position: UInt64, limit: Int)

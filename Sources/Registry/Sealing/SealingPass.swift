@@ -46,10 +46,10 @@ struct SealingPass: Sendable {
         guard await stored.fence(through: 0, timeout: records.limits.batchTimeout),
             await stored.catchUpWithMajority(timeout: records.limits.batchTimeout)
         else { throw Setback(.unknown) }
-        let unpurged: [UInt8] = IndexPrefix.unpurged.row("\(records.node) ")
-        var mustPurge: Bool = await !stored.scan(index: unpurged).first(1).isEmpty
+        let unpurged: [UInt8] = NotePrefix.unpurged.note("\(records.node) ")
+        var mustPurge: Bool = await !stored.scan(notes: unpurged).first(1).isEmpty
         guard records.hasRoom else { throw Setback.temporary("the node's store can't be written") }
-        await stored.addIndex([unpurged])
+        await stored.replaceNotes([], with: [unpurged])
         var progress: SealingProgress = round
         do {
             let (isRedacted, count) = try await follow(&progress)
@@ -69,7 +69,7 @@ struct SealingPass: Sendable {
             try await report(progress)
             throw Setback.temporary(obstacle.sentence)
         }
-        await stored.forgetIndex([unpurged])
+        await stored.replaceNotes([unpurged], with: [])
         progress.percent = 100
         try await report(progress)
     }
@@ -77,9 +77,9 @@ struct SealingPass: Sendable {
     /// Reads the log to its end. Returns whether this node's history has changed, and how many records it wrote.
     private func follow(_ progress: inout SealingProgress) async throws -> (isRedacted: Bool, count: Int) {
         // A copy of the store has the marks of the node that it came from.
-        let ownRows: [UInt8] = IndexPrefix.sealedThrough.row("\(records.node) ")
-        let mark = LogMark(records: records, prefix: ownRows + "\(progress.charter) ".utf8)
-        var position: UInt64? = await mark.load(clearing: ownRows)
+        let ownNotes: [UInt8] = NotePrefix.sealedThrough.note("\(records.node) ")
+        let mark = LogMark(records: records, prefix: ownNotes + "\(progress.charter) ".utf8)
+        var position: UInt64? = await mark.load(clearing: ownNotes)
         var (end, isRedacted, count): (UInt64?, Bool, Int) = (nil, false, 0)
         while position ?? 0 < end ?? .max {
             guard SealingRound(records)?.start.isOfRound(progress) == true, records.hasRoom else {

@@ -11,7 +11,7 @@ struct BackwardScanTests {
         let driver = try StoreDriver(in: directory, rules: IndexRules { key, _ in [Array(key.text.utf8)] })
         for (place, name) in ["m9", "n1", "n2", "n3", "o1"].enumerated() {
             let row = sampleRow(sampleVersion(1, content: [1]), at: UInt64(place + 1))
-            driver.write(.accept(RegisterKey(name), row, replacing: 0, settledBase: nil))
+            driver.write(chosenAtOnce(RegisterKey(name), row))
         }
         let prefix = Array("n".utf8)
         let scans: [(end: [UInt8], limit: Int, found: [String])] = [

@@ -15,7 +15,7 @@ struct CopyTests {
     /// The source has a promise, a settled register and an unsettled one.
     init() throws {
         directory = try TemporaryDirectory()
-        driver = try StoreDriver(in: directory, rules: .deferringContent)
+        driver = try StoreDriver(in: directory, rules: .listingContent)
         try Store.format(at: directory.path + "/new", identity)
         let membership = Membership(epoch: 2, members: [.init(node: NodeID(2), store: StoreDriver.identity.store)])
         driver.write(
@@ -33,7 +33,7 @@ struct CopyTests {
         try Store.open(
             at: directory.path + "/new",
             expecting: (identity.clusterID, identity.node),
-            indexRules: .deferringContent
+            indexRules: .listingContent
         )
     }
 
@@ -66,7 +66,8 @@ struct CopyTests {
         let cursors = [StoreID(9): UInt64(5), StoreDriver.identity.store: 1]
         #expect(copy.recover() == RecoveredState(feedSequence: 2, unsettled: [unsettled], cursors: cursors))
         #expect(copy.origin?.node == StoreDriver.node && copy.origin?.through == 1)
-        #expect(copy.deferredRows.count == 2 && copy.deferredRows == driver.store.deferredRows)
+        let indexed = copy.indexScan(prefix: [], limit: 9)
+        #expect(indexed.count == 1 && indexed == driver.store.indexScan(prefix: [], limit: 9))
         #expect(try scratch(of: copy) + scratch(of: driver.store) == [])
     }
 

@@ -57,7 +57,7 @@ struct CrashTests {
         let driver = try StoreDriver(in: directory, options: StoreOptions(markLimit: limit))
         for index in 0..<7 {
             driver.write(.accept(Self.key(index), Self.row(index), replacing: 0, settledBase: nil))
-            if index > 0 { driver.write(.chosen(Self.key(index), Self.row(index), previous: nil)) }
+            if index > 0 { driver.write(.chosen(Self.key(index), Self.row(index))) }
         }
         let copy = try StoreDriver(at: directory.copy(of: driver.store.path, named: "crashed"))
         #expect(copy.store.recover().unsettled.map(\.feedSequence) == lost)
@@ -136,7 +136,7 @@ struct CrashTests {
         #expect(try held(at: path, of: 10) == 10)
         try damageRegisters(at: path)
         await #expect(processExitsWith: .exitCode(70)) { [path = path as String] in
-            let store = try Store.open(at: path, expecting: (StoreDriver.cluster, StoreDriver.node))
+            let store = try Store.open(at: path, expecting: (StoreDriver.cluster, StoreDriver.node), indexRules: .none)
             print(store.register(Self.key(3)) as Any)
         }
     }
@@ -189,7 +189,7 @@ struct CrashTests {
         try damageRegisters(at: path)
         await #expect(processExitsWith: .exitCode(71)) { [path = path as String] in
             let expected = (StoreDriver.cluster, StoreDriver.node)
-            let store = try Store.open(at: path, expecting: expected) { error in
+            let store = try Store.open(at: path, expecting: expected, indexRules: .none) { error in
                 exit(error.code == .corrupted && error.message.contains("reading the store failed") ? 71 : 1)
             }
             print(store.register(Self.key(0)) as Any)

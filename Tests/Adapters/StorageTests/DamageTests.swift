@@ -11,7 +11,7 @@ struct DamageTests {
 
     init() throws {
         directory = try TemporaryDirectory()
-        driver = try StoreDriver(in: directory, rules: .deferringContent)
+        driver = try StoreDriver(in: directory, rules: .listingContent)
         let first = sampleVersion(1)
         let pending = sampleRow(sampleVersion(2, after: first), round: 2, at: 2)
         driver.write(chosenAtOnce(key, sampleRow(first, at: 1)))
@@ -55,7 +55,11 @@ struct DamageTests {
         try flip(file(of: "history"))
         let identity = StoreIdentity(clusterID: StoreDriver.cluster, node: NodeID(3), store: StoreID(3))
         try Store.format(at: directory.path + "/new", identity)
-        let new = try Store.open(at: directory.path + "/new", expecting: (identity.clusterID, identity.node))
+        let new = try Store.open(
+            at: directory.path + "/new",
+            expecting: (identity.clusterID, identity.node),
+            indexRules: .none
+        )
         let (checkpoint, copy) = (try driver.store.checkpoint(), try IncomingCopy(for: new))
         while case let piece = try checkpoint.read(), !piece.isEmpty {
             try piece.withUnsafeBytes { try copy.write($0) }

@@ -22,55 +22,27 @@ struct ErasingTests {
         }
     }
 
-    @Test(
-        "A purge also removes rows that were in the backlog, or that it wrote as a table file",
-        arguments: [2, 1_000]
-    )
-    func deferredRows(batch: Int) throws {
-        let directory = try TemporaryDirectory()
-        let driver = try StoreDriver(in: directory, options: StoreOptions(indexBatch: batch), rules: .deferringContent)
-        let store = driver.store
-        let first = sampleVersion(1, content: secret)
-        let row = sampleRow(sampleVersion(2, after: first, content: [7]), at: 2)
-        driver.write(.accept(key, sampleRow(first, at: 1), replacing: 0, settledBase: nil))
-        if batch == 2 { store.catchUpIndex() }
-        driver.write(.accept(key, row, replacing: 1, settledBase: first), .chosen(key, row, previous: first))
-
-        let erased = Version(number: 1, base: first.base, content: [0], hash: first.hash)
-        #expect(store.rewriteHistory(of: key, through: 1) { _ in erased })
-        #expect(store.purgeFiles(of: [key], includingIndex: true) && store.markPurged([(key, 2)]))
-        #expect(store.indexBacklog == 0 && store.deferredRows == [IndexRules.wordRow(key, row.accepted.version)])
-        driver.close()
-        #expect(try filesWithSecret(store) == [])
-    }
-
     @Test("After a purge no file has the data: no table, no log and no manifest", arguments: [false, true])
     func files(isFlushed: Bool) throws {
         let directory = try TemporaryDirectory()
         let rules = IndexRules { _, version in [version.content] }
-        let driver = try StoreDriver(in: directory, rules: rules)
+        let driver = try StoreDriver(
+            in: directory,
+            options: StoreOptions(indexBatch: isFlushed ? 1 : 1_000),
+            rules: rules
+        )
         let store = driver.store
         let first = sampleVersion(1, content: secret)
-        driver.write(.accept(key, sampleRow(first, at: 1), replacing: 0, settledBase: nil))
+        driver.write(chosenAtOnce(key, sampleRow(first, at: 1)))
         if isFlushed { store.emptyLog() }
         let second = sampleVersion(2, after: first, content: [7])
         driver.write(.accept(key, sampleRow(second, at: 2), replacing: 1, settledBase: first))
-        // As after a crash, nothing tells the store to delete the first version's index row.
-        driver.write(.chosen(key, sampleRow(second, at: 2), previous: nil))
+        driver.write(.chosen(key, sampleRow(second, at: 2)))
         #expect(try !filesWithSecret(store).isEmpty)
-        for content in [secret, [7]] {
-            var (keys, cursor): (Set<RegisterKey>, [UInt8]?) = ([], [])
-            while let start = cursor {
-                let page = store.keys(withContent: { $0.elementsEqual(content) }, from: start, limit: 1)
-                (keys, cursor) = (keys.union(page.keys), page.next)
-            }
-            #expect(keys == [key])
-        }
 
         let erased = Version(number: 1, base: first.base, content: [0], hash: first.hash)
         #expect(store.rewriteHistory(of: key, through: 1) { _ in erased })
-        store.removeStaleIndexRows(prefix: []) { _ in key }
-        #expect(store.purgeFiles(of: [key], includingIndex: true))
+        #expect(store.purgeFiles(of: [key]))
         #expect(store.markPurged([(key, UInt64(2))]))
 
         #expect(try filesWithSecret(store) == [])
@@ -80,6 +52,6 @@ struct ErasingTests {
         // A row that changes later needs another purge, and a canceled purge does not count.
         #expect(store.rewriteHistory(of: key, through: 1) { _ in erased } && store.purgedVersion(of: key) == 0)
         store.cancelPurge()
-        #expect(!store.purgeFiles(of: [key], includingIndex: true))
+        #expect(!store.purgeFiles(of: [key]))
     }
 }

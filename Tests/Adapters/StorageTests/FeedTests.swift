@@ -26,7 +26,7 @@ struct FeedTests {
         let version = sampleVersion(1, mark: 4, content: [])
         let row = sampleRow(sampleVersion(2, after: version), round: 2, at: 11)
         driver.write(.accept(key(4), row, replacing: 4, settledBase: version))
-        driver.write(.chosen(key(4), row, previous: version))
+        driver.write(.chosen(key(4), row))
     }
 
     @Test("A feed has one entry for each register, at its latest position", arguments: [false, true])
@@ -82,7 +82,7 @@ struct FeedTests {
         for index in 1...3 as ClosedRange<UInt64> {
             let row = sampleRow(sampleVersion(1, mark: index), at: index)
             driver.write(.accept(key(index), row, replacing: 0, settledBase: nil))
-            if index != 2 { driver.write(.chosen(key(index), row, previous: nil)) }
+            if index != 2 { driver.write(.chosen(key(index), row)) }
         }
         let page = store.feed(FeedRange(after: 0, through: 3, withVersions: false), limit: 9, limitBytes: 999)
         #expect(page.entries.map(\.sequence) == [1])
@@ -96,7 +96,7 @@ struct FeedTests {
         for index in 1...6 as ClosedRange<UInt64> {
             let row = sampleRow(sampleVersion(1, mark: index), round: index, at: index)
             driver.write(.accept(key(index), row, replacing: 0, settledBase: nil))
-            if ![3, 5].contains(index) { driver.write(.chosen(key(index), row, previous: nil)) }
+            if ![3, 5].contains(index) { driver.write(.chosen(key(index), row)) }
         }
         // Register 5 is accepted again, so position 5 is gone and 7 is open.
         let row = sampleRow(sampleVersion(1, mark: 50), round: 9, at: 7)

@@ -18,18 +18,20 @@ struct IndexTests {
 
     private var rows: [UInt8] { driver.store.indexScan(prefix: [], limit: 100).map { $0[0] } }
 
-    @Test("Index rows are added on acceptance and removed when the successor is chosen, unless it has them too")
+    @Test(
+        "Index rows are added when their version is chosen, and removed when the successor is, unless it has them too"
+    )
     func follow() {
         let first = sampleVersion(1, content: [1, 2])
         let firstRow = sampleRow(first, at: 1)
         driver.write(.accept(key, firstRow, replacing: 0, settledBase: nil))
-        driver.write(.chosen(key, firstRow, previous: nil))
+        driver.write(.chosen(key, firstRow))
         #expect(rows == [1, 2])
         let second = sampleVersion(2, after: first, content: [2, 3])
         let secondRow = sampleRow(second, at: 2)
         driver.write(.accept(key, secondRow, replacing: 1, settledBase: first))
-        #expect(rows == [1, 2, 3], "the present version is still found")
-        driver.write(.chosen(key, secondRow, previous: first))
+        #expect(rows == [1, 2], "a pending version changes nothing")
+        driver.write(.chosen(key, secondRow))
         #expect(rows == [2, 3])
     }
 
@@ -42,7 +44,7 @@ struct IndexTests {
             let key = RegisterKey("\(position % 3 == 0 ? "b" : "n")\(random.next())")
             let content = (0..<6).map { _ in UInt8.random(in: 0..<8, using: &random) }
             let row = sampleRow(sampleVersion(1, content: content), at: position)
-            driver.write(.accept(key, row, replacing: 0, settledBase: nil))
+            driver.write(chosenAtOnce(key, row))
             keys.append(key)
             expected.formUnion(content.map { [$0] + key.bytes })
             driver.store.forgetIndex([[content[0]] + key.bytes])
@@ -60,11 +62,11 @@ struct IndexTests {
         let first = sampleVersion(1, content: [1, 0x81])
         let firstRow = sampleRow(first, at: 1)
         driver.write(.accept(key, firstRow, replacing: 0, settledBase: nil))
-        driver.write(.chosen(key, firstRow, previous: nil))
+        driver.write(.chosen(key, firstRow))
         let second = sampleVersion(2, after: first, content: [2])
         let secondRow = sampleRow(second, at: 2)
         driver.write(.accept(key, secondRow, replacing: 1, settledBase: first))
-        driver.write(.chosen(key, secondRow, previous: first))
+        driver.write(.chosen(key, secondRow))
         #expect(driver.store.indexScan(prefix: [], limit: 100) == [[2], [0x81]])
         driver.store.forgetIndex([[0x81]])
         #expect(driver.store.indexScan(prefix: [], limit: 100) == [[2]])
@@ -83,7 +85,7 @@ struct IndexTests {
                 let replaced = base == nil ? 0 : start + number - 1
                 driver.write(.accept(key, row, replacing: replaced, settledBase: base))
                 #expect(driver.store.chosenVersion(key)?.version == base, "\(key), \(number)")
-                driver.write(.chosen(key, row, previous: base))
+                driver.write(.chosen(key, row))
                 base = version
             }
         }
@@ -102,9 +104,9 @@ struct IndexTests {
         driver.write(
             .accept(key, sampleRow(first, at: 1), replacing: 0, settledBase: nil),
             .accept(key, rowTwo, replacing: 1, settledBase: first),
-            .chosen(key, rowTwo, previous: first),
+            .chosen(key, rowTwo),
             .accept(key, rowThree, replacing: 2, settledBase: second),
-            .chosen(key, rowThree, previous: second)
+            .chosen(key, rowThree)
         )
         #expect(rows == [1])
         #expect(driver.store.history(key).map(\.number) == [1, 2, 3])
@@ -116,7 +118,7 @@ struct IndexTests {
     @Test("A walk reaches the same rows as a scan, however far it skips")
     func walk() {
         let row = sampleRow(sampleVersion(1, content: (0..<100).map { $0 * 2 }), at: 1)
-        driver.write(.accept(key, row, replacing: 0, settledBase: nil))
+        driver.write(chosenAtOnce(key, row))
         let own = Array(key.text.utf8)
         for distance in [1, 3, 9, 30, 250] {
             let walk = driver.store.index(prefix: [], from: [3])
@@ -138,7 +140,7 @@ struct IndexTests {
     @Test("Scans stay within their prefix, page by page, up to the last byte")
     func scans() {
         let row = sampleRow(sampleVersion(1, content: [0, 5, 0xfe, 0xff]), at: 1)
-        driver.write(.accept(key, row, replacing: 0, settledBase: nil))
+        driver.write(chosenAtOnce(key, row))
         func scan(_ prefix: [UInt8], after: [UInt8]? = nil, limit: Int = 10) -> [UInt8] {
             driver.store.indexScan(prefix: prefix, after: after, limit: limit).map { $0[0] }
         }

@@ -65,7 +65,7 @@ struct ModelTests {
             guard let register = registers[key], !register.isChosen else { return [] }
             registers[key]?.isChosen = true
             registers[key]?.chosen.append(register.row.accepted.version)
-            return [.chosen(key, register.row, previous: register.chosen.last)]
+            return [.chosen(key, register.row)]
         }
     }
 
@@ -157,6 +157,6 @@ struct ModelTests {
         }
 
         let indexed = Set(store.indexScan(prefix: [], limit: 10_000))
-        #expect(shown.values.allSatisfy { indexed.contains($0.chosen.last?.content ?? []) })
+        #expect(indexed == Set(shown.values.compactMap(\.chosen.last?.content)))
     }
 }

@@ -17,7 +17,7 @@ struct OpeningTests {
 
     private func refusal(node: NodeID = StoreDriver.node, cluster: String = StoreDriver.cluster) -> StoreError? {
         do {
-            try Store.open(at: path, expecting: (cluster, node)).close()
+            try Store.open(at: path, expecting: (cluster, node), indexRules: .none).close()
             return nil
         } catch {
             return error
@@ -29,7 +29,7 @@ struct OpeningTests {
     @Test("A formatted store opens with its identity")
     func opens() throws {
         try formatted()
-        let store = try Store.open(at: path, expecting: (StoreDriver.cluster, StoreDriver.node))
+        let store = try Store.open(at: path, expecting: (StoreDriver.cluster, StoreDriver.node), indexRules: .none)
         #expect(store.identity == StoreDriver.identity)
         #expect(store.recover() == RecoveredState())
         #expect(try Store.identity(at: path) == StoreDriver.identity)
@@ -41,7 +41,7 @@ struct OpeningTests {
     func formatsDeep() throws {
         let deep = path + "/a/b"
         try Store.format(at: deep, StoreDriver.identity)
-        try Store.open(at: deep, expecting: (StoreDriver.cluster, StoreDriver.node)).close()
+        try Store.open(at: deep, expecting: (StoreDriver.cluster, StoreDriver.node), indexRules: .none).close()
     }
 
     @Test("Formatting refuses a directory with anything in it")
@@ -87,10 +87,10 @@ struct OpeningTests {
     @Test("A store from a newer release is refused before it is modified")
     func refusesNewer() throws {
         try formatted()
-        try TemporaryDirectory.write(Array("e164.space store\nformat 2\nwhatever\n".utf8), to: path + "/identity")
+        try TemporaryDirectory.write(Array("e164.space store\nformat 3\nwhatever\n".utf8), to: path + "/identity")
         let error = refusal()
         #expect(error?.code == .newerFormat)
-        #expect(error?.message.contains("format 2") == true)
+        #expect(error?.message.contains("format 3") == true)
         #expect(error?.message.contains("later version") == true)
     }
 
@@ -137,7 +137,7 @@ struct OpeningTests {
     @Test("A store can be open only once at a time")
     func refusesSecondOpening() throws {
         try formatted()
-        let first = try Store.open(at: path, expecting: (StoreDriver.cluster, StoreDriver.node))
+        let first = try Store.open(at: path, expecting: (StoreDriver.cluster, StoreDriver.node), indexRules: .none)
         let error = refusal()
         #expect(error?.code == .inUse)
         #expect(error?.message.contains(path) == true)
@@ -150,10 +150,10 @@ struct OpeningTests {
     func refusesSecondProcess() async throws {
         try formatted()
         let path = path
-        let first = try Store.open(at: path, expecting: (StoreDriver.cluster, StoreDriver.node))
+        let first = try Store.open(at: path, expecting: (StoreDriver.cluster, StoreDriver.node), indexRules: .none)
         await #expect(processExitsWith: .exitCode(42)) { [path = path as String] in
             do {
-                _ = try Store.open(at: path, expecting: (StoreDriver.cluster, StoreDriver.node))
+                _ = try Store.open(at: path, expecting: (StoreDriver.cluster, StoreDriver.node), indexRules: .none)
             } catch let error as StoreError where error.code == .inUse {
                 exit(42)
             }

@@ -106,7 +106,7 @@ struct QueueTests {
         driver.write(.accept(key, row, replacing: 0, settledBase: nil))
         #expect(driver.store.chosenVersion(key)?.isPending == true)
         driver.hold()
-        driver.enqueue(.chosen(key, row, previous: nil))
+        driver.enqueue(.chosen(key, row))
         let range = FeedRange(after: 0, through: 1, withVersions: false)
         #expect(driver.store.chosenVersion(key)?.version == row.accepted.version)
         #expect(driver.store.scanChosen(KeyRange(prefix: "n"), limit: 10).count == 1)
@@ -127,7 +127,7 @@ struct QueueTests {
             let row = sampleRow(version, round: number, at: number)
             driver.enqueue(
                 .accept(key, row, replacing: number - 1, settledBase: last),
-                .chosen(key, row, previous: last)
+                .chosen(key, row)
             )
             last = version
         }
@@ -143,7 +143,7 @@ struct QueueTests {
         let driver = try StoreDriver(in: directory)
         let rows = [1, 2].map { (key: RegisterKey("k\($0)"), row: sampleRow(sampleVersion(1), at: $0)) }
         driver.write(.accept(rows[0].key, rows[0].row, replacing: 0, settledBase: nil))
-        driver.enqueue(.chosen(rows[0].key, rows[0].row, previous: nil))
+        driver.enqueue(.chosen(rows[0].key, rows[0].row))
         #expect(driver.durable == [1, 2])
         driver.hold()
         for write in chosenAtOnce(rows[1].key, rows[1].row) { driver.enqueue(write) }

@@ -129,7 +129,7 @@ struct RowTests {
             let row = sampleRow(version, at: UInt64(index + 1))
             driver.write(
                 .accept(RegisterKey(text), row, replacing: 0, settledBase: nil),
-                .chosen(RegisterKey(text), row, previous: nil),
+                .chosen(RegisterKey(text), row),
                 .history(RegisterKey(text), version)
             )
         }
@@ -152,7 +152,7 @@ struct RowTests {
         let ballot = Ballot(epoch: .max, round: .max, rawNode: .max)
         let row = StoredRegister(accepted: Accepted(ballot: ballot, version: version), feedSequence: .max)
         let key = RegisterKey("k")
-        driver.write(.accept(key, row, replacing: 0, settledBase: nil), .chosen(key, row, previous: nil))
+        driver.write(.accept(key, row, replacing: 0, settledBase: nil), .chosen(key, row))
         driver.write(.history(key, version))
         #expect(driver.store.register(key) == row)
         #expect(driver.store.history(key, from: .max).count == 1)

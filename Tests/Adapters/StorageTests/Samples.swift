@@ -22,29 +22,26 @@ func sampleRow(_ version: Version, round: UInt64 = 1, at position: UInt64) -> St
 
 /// Accepts the first version of a register and knows at once that it is chosen.
 func chosenAtOnce(_ key: RegisterKey, _ row: StoredRegister) -> [StoreWrite] {
-    [.accept(key, row, replacing: 0, settledBase: nil), .chosen(key, row, previous: nil)]
+    [.accept(key, row, replacing: 0, settledBase: nil), .chosen(key, row)]
 }
 
 extension IndexRules {
-    /// Gives a version one deferred row: "w", its content, a period and the key.
-    static let deferringContent = IndexRules(
-        deferred: DeferredRows(prefix: Array("w".utf8)) { key, version, body in body(wordRow(key, version)) }
-    ) { _, _ in [] }
+    static let none = IndexRules { _, _ in [] }
 
-    static func wordRow(_ key: RegisterKey, _ version: Version) -> [UInt8] {
-        Array("w".utf8) + version.content + ".\(key)".utf8
+    /// Gives a version one row: "w", its content, a period and the key.
+    static let listingContent = IndexRules(version: "content", forEachRow: addWordRow)
+
+    @Sendable static func addWordRow(_ key: RegisterKey, _ version: Version, _ body: (UnsafeRawBufferPointer) -> Void) {
+        (Array("w".utf8) + version.content + ".\(key)".utf8).withUnsafeBytes(body)
     }
-}
 
-extension Store {
-    /// The deferred rows as a search sees them.
-    var deferredRows: [[UInt8]] {
-        let walk = index(prefix: Array("w".utf8), from: [])
-        var rows: [[UInt8]] = []
-        while let row = walk.row {
-            rows.append(row)
-            walk.next()
+    init(
+        lasting: @escaping @Sendable ([[UInt8]]) -> [[UInt8]] = { _ in [] },
+        keepsHistory: @escaping @Sendable (RegisterKey) -> Bool = { _ in true },
+        _ rows: @escaping @Sendable (RegisterKey, Version) -> [[UInt8]]
+    ) {
+        self.init(version: "test", lasting: lasting, keepsHistory: keepsHistory) { key, version, body in
+            for row in rows(key, version) { row.withUnsafeBytes(body) }
         }
-        return rows
     }
 }

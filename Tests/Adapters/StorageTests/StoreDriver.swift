@@ -28,6 +28,8 @@ final class StoreDriver: Sendable {
     }
 
     let store: Store
+    /// Kept until the store is closed, which writes files.
+    private let directory: TemporaryDirectory?
     private let commit = Mutex<UInt64>(0)
     private let thread = Thread()
 
@@ -39,10 +41,16 @@ final class StoreDriver: Sendable {
     ) throws {
         let path = directory.path + "/store"
         if try Store.identity(at: path) == nil { try Store.format(at: path, StoreDriver.identity) }
-        try self.init(at: path, options: options, rules: rules)
+        try self.init(at: path, in: directory, options: options, rules: rules)
     }
 
-    init(at path: String, options: StoreOptions = StoreOptions(), rules: IndexRules = .none) throws {
+    init(
+        at path: String,
+        in directory: TemporaryDirectory? = nil,
+        options: StoreOptions = StoreOptions(),
+        rules: IndexRules = .none
+    ) throws {
+        self.directory = directory
         store = try Store.open(
             at: path,
             expecting: (StoreDriver.cluster, StoreDriver.node),

@@ -46,7 +46,7 @@ struct ViewTests {
         #expect(store.chosenVersion(key) == ChosenVersion(key: key, version: nil, ballot: nil, isPending: true))
         #expect(store.scanChosen(KeyRange(prefix: ""), limit: 10).isEmpty)
 
-        driver.write(.chosen(key, firstRow, previous: nil))
+        driver.write(.chosen(key, firstRow))
         let view = store.chosenVersion(key)
         #expect(view == ChosenVersion(key: key, version: first, ballot: firstRow.accepted.ballot, isPending: false))
         #expect(view?.version?.content == first.content)
@@ -58,7 +58,7 @@ struct ViewTests {
         #expect(store.chosenVersion(key)?.version?.content == first.content)
         #expect(store.history(key) == [first])
 
-        driver.write(.chosen(key, secondRow, previous: first))
+        driver.write(.chosen(key, secondRow))
         #expect(store.chosenVersion(key)?.version == second)
         #expect(store.history(key) == [first, second])
     }
@@ -118,7 +118,7 @@ struct ViewTests {
             let row = sampleRow(first, at: UInt64(2 * index + 1))
             driver.write(.accept(key, row, replacing: 0, settledBase: nil))
             guard index % 5 > 1 else { continue }
-            driver.write(.chosen(key, row, previous: nil))
+            driver.write(.chosen(key, row))
             guard index % 5 == 2 else { continue }
             let second = sampleRow(sampleVersion(2, after: first), round: 2, at: UInt64(2 * index + 2))
             driver.write(.accept(key, second, replacing: row.feedSequence, settledBase: first))
@@ -165,7 +165,7 @@ struct ViewTests {
         for number in 1...6 as ClosedRange<UInt64> { versions.append(sampleVersion(number, after: versions.last)) }
         let row = sampleRow(versions[5], at: 1)
         driver.write(.accept(key, row, replacing: 0, settledBase: versions[4]), .history(key, versions[1]))
-        driver.write(.history(key, versions[0]), .chosen(key, row, previous: nil))
+        driver.write(.history(key, versions[0]), .chosen(key, row))
         // A register whose key begins with this one's is another register.
         driver.write(.history(RegisterKey(key.text + "0"), versions[2]))
         #expect(store.history(key).map(\.number) == [1, 2, 5, 6])
@@ -174,5 +174,23 @@ struct ViewTests {
         #expect(store.history(key, from: 6).map(\.number) == [6])
         #expect(store.history(key, from: 7).isEmpty)
         #expect(store.history(key, limit: 2).map(\.number) == [1, 2])
+    }
+
+    @Test("A hot register's view follows every change")
+    func hot() throws {
+        let directory = try TemporaryDirectory()
+        let driver = try StoreDriver(in: directory, options: StoreOptions(hotKind: UInt8(ascii: "b")))
+        let key = RegisterKey("b1212555")
+        #expect(driver.store.chosenVersion(key) == nil)
+        var base: Version?
+        for number in 1...3 as ClosedRange<UInt64> {
+            let row = sampleRow(sampleVersion(number, after: base), at: number)
+            driver.write(.accept(key, row, replacing: number - 1, settledBase: base))
+            #expect(driver.store.chosenVersion(key)?.version == base)
+            driver.write(.chosen(key, row))
+            base = row.accepted.version
+            for _ in 0..<2 { #expect(driver.store.chosenVersion(key)?.version == base) }
+        }
+        withExtendedLifetime(directory) { driver.close() }
     }
 }

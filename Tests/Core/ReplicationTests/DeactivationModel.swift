@@ -41,7 +41,7 @@ struct DeactivationModel {
                 switch write {
                 case .roundBound(let bound): visible.roundBound = bound
                 case .accept(let key, let row, _, _): visible.rows[key] = row
-                case .chosen(let key, let row, _): visible.chosen[key] = row.accepted
+                case .chosen(let key, let row): visible.chosen[key] = row.accepted
                 default: break
                 }
             }

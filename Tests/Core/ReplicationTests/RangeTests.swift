@@ -83,6 +83,20 @@ struct RangeTests {
         #expect(test.accepts.map(\.ballot) == [ballot])
     }
 
+    @Test(
+        "The first request takes a range, unless that has many rows or another node holds it",
+        arguments: [(false, false), (true, false), (false, true)]
+    )
+    func unused(isFull: Bool, isHeld: Bool) throws {
+        var test = TestReplica(voters: 3, takesUnusedRanges: true)
+        let range = try #require(RangeTests.range)
+        if isHeld { test.receive(.prepareRange(range, Ballot(epoch: 1, round: 9, node: NodeID(3))), from: NodeID(3)) }
+        test.rows.scansSlowly = isFull
+        test.claim(RangeTests.key(2000))
+        let asks = test.sends.contains { if case .prepareRange = $0.message { true } else { false } }
+        #expect(asks == !(isFull || isHeld) && test.prepares.isEmpty == asks)
+    }
+
     @Test("A request waiting for an unanswered range ends at its deadline", arguments: [300, 1_000, 2_500])
     func deadline(milliseconds: Int) throws {
         var test = TestReplica(voters: 3)
@@ -194,10 +208,6 @@ extension TestReplica {
     fileprivate mutating func claim(_ key: RegisterKey) {
         let deadline = now.advanced(byMicroseconds: 2_000_000)
         step(.propose(request: UInt64(sends.count) + 1_000, key, .first, deadline: deadline))
-    }
-
-    fileprivate mutating func receive(_ message: PeerMessage, from node: NodeID) {
-        step(.received(message, from: node))
     }
 
     /// The proposals sent to peer 2.

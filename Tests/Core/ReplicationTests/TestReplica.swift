@@ -45,7 +45,7 @@ struct TestReplica {
             case .accept(let key, let row, _, _):
                 rows[key] = row
                 unsettled.insert(key)
-            case .chosen(let key, _, _): unsettled.remove(key)
+            case .chosen(let key, _): unsettled.remove(key)
             case .seal(let membership): sealed = membership
             case .activate(let entered): membership = entered
             case .past(let runs): past = runs
@@ -79,7 +79,8 @@ struct TestReplica {
         hears: [NodeID]? = nil,
         rows: Rows = Rows(),
         promises: Int = ReplicaLimits().promises,
-        recent: Int = ReplicaLimits().recent
+        recent: Int = ReplicaLimits().recent,
+        takesUnusedRanges: Bool = false
     ) {
         self.rows = rows
         let ids = (1...voters).map(NodeID.init)
@@ -97,6 +98,7 @@ struct TestReplica {
         )
         configuration.limits.promises = promises
         configuration.limits.recent = recent
+        configuration.limits.takesUnusedRanges = takesUnusedRanges
         replica = ReplicaBox(Replica(configuration: configuration, recovered: rows.recovered, reader: rows, now: now))
         for node in ids.dropFirst() {
             step(.linkUp(node))
@@ -111,6 +113,10 @@ struct TestReplica {
     mutating func step(_ input: ReplicaInput) {
         replica.core.step(input, now: now)
         collect()
+    }
+
+    mutating func receive(_ message: PeerMessage, from node: NodeID) {
+        step(.received(message, from: node))
     }
 
     /// Advances time in ticks of one millisecond.

@@ -15,7 +15,6 @@ struct EndpointGrowthTests {
         "GET /v1/snapshots/latest by an administrator": "The answer has every record.",
         "POST /v1/mergers by an administrator": "It lists the blocks and customers that move.",
         "POST /v1/imports by a carrier": "It lists up to 10,000 numbers that the file lacks.",
-        "an account's erasure": "Its email address can be in any record or version.",
         "DELETE /v1/customers/{id} by a carrier": "Its warning reads the latest 200 ports of each side, and no more.",
     ]
 

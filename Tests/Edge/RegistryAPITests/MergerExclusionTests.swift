@@ -104,18 +104,6 @@ struct MergerExclusionTests: MergerFixture {
         #expect(customers?.map { $0["name"] } == ["Acme", "Bolt"])
     }
 
-    @Test("A node confirms a merger that completed while it ran an earlier release")
-    func upgrade() async throws {
-        let id = try #require(Identifier(uuid: try await merge()["id"]?.string ?? ""))
-        let registers = api.core.registers
-        await registers.forgetIndex(await registers.scanIndex(prefix: Array("Mr".utf8), after: nil, limit: 9))
-        let restarted = api.core.registry(on: registers)
-        await restarted.start()
-        await restarted.deactivations.workOnce()
-        let stored = try #require(registers.local(RegisterKeys.key(merger: id)))
-        #expect(try MergerRecord(decoding: stored.version.content).deactivation == nil)
-    }
-
     @Test("A stopped merger keeps what it has moved, frees its carriers, and can be repeated")
     func stop() async throws {
         try await api.must(.post, "/v1/blocks", as: root, #"{"block": "1212736-0", "ocn": "9104"}"#)

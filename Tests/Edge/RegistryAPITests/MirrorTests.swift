@@ -184,7 +184,7 @@ struct MirrorTests {
     }
 
     enum FirstReader: CaseIterable {
-        case background, search, get, feed
+        case background, get, feed
     }
 
     @Test("The end of a reservation or aging period is a version and an event", arguments: FirstReader.allCases)
@@ -197,7 +197,6 @@ struct MirrorTests {
         api.core.clock.advance(seconds: 400 * 86_400)
         switch first {
         case .background: await registry.numbers.expireDue()
-        case .search: await registry.numbers.expireUnindexed()
         case .get: for number in [aging, reserved] { _ = try await api.ask(.get, "/v1/numbers/\(number)") }
         case .feed: #expect(try await feed(as: verizon).count { $0["record"]?["state"] == .string("available") } == 2)
         }

@@ -97,11 +97,10 @@ struct KeptCountTests {
         await order(.allocate, 12_122_200_000, count: 30, by: fixture.verizonCaller)
         await registry.reports.counts.update(from: nil) {}
         let stored = fixture.registers
-        let row = try #require(await stored.scan(index: IndexPrefix.thousandCount.bytes).first(1).first)
+        let row = try #require(await stored.scan(notes: NotePrefix.thousandCount.bytes).first(1).first)
         // The row ends with the kind of its only entry, in base 128, and the count.
         try #require(row.suffix(3) == [0xC2, 0x03, 30])
-        await stored.forgetIndex([row])
-        await stored.addIndex([row.dropLast(3) + [0xC3, 0x01, 30]])
+        await stored.replaceNotes([row], with: [row.dropLast(3) + [0xC3, 0x01, 30]])
         let registers = fixture.registers.restarted()
         let restarted = fixture.registry(on: registers)
         await restarted.start()

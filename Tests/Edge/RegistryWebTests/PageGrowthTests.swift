@@ -40,7 +40,7 @@ struct PageGrowthTests {
         #expect(faults.isEmpty, "\(faults.joined(separator: "\n"))")
     }
 
-    @Test("An account's erasure is reviewed without a whole search, shows its progress, and then its outcome")
+    @Test("A busy account's erasure is reviewed without a whole search, shows its progress, and then its outcome")
     func longErasure() async throws {
         let web = try await WebFixture(limits: RegistryFixture.smallLimits)
         try await web.core.grow(by: 2)
@@ -49,6 +49,12 @@ struct PageGrowthTests {
         let user = try #require(
             registry.records.tables.accounts.all(in: .everybody(nil)).first { $0.record.mail == mail }?.record.customer
         )
+        let order = Order(
+            operation: .allocate,
+            selection: .range(first: RegistryFixture.number("+14153090000"), count: 250)
+        )
+        let author = Caller(role: .carrier, ocn: caller.ocn, actor: mail.text)
+        _ = try await registry.orders.place(order, RegistryFixture.request("busy", author))
         _ = try await registry.customers.remove(user, RegistryFixture.request("remove", caller))
         let review = try await web.post("/erase/review", as: .ocnManager, ["kind": "account", "record": mail.text]).text
         #expect(review.contains("will be removed from any other record"), "\(review)")

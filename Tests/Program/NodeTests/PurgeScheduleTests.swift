@@ -5,30 +5,28 @@ import Testing
 struct PurgeScheduleTests {
     private let start = ContinuousClock.now
 
-    /// Returns the hours at which a node purges, if a record is erased every hour from `first` on.
-    private func purges(storeBytes: UInt64, from first: Int, perHour: Int = 1) -> [Int] {
+    /// Returns the hours at which a node purges, if records are erased every hour.
+    private func purges(lasting duration: Duration, perHour: Int = 1) -> [Int] {
         var (schedule, waiting) = (PurgeSchedule(), 0)
         return (0...60).filter { hour in
             let now = start + .seconds(3_600 * hour)
-            if hour >= first { waiting += perHour }
-            guard !schedule.isResting(at: now), schedule.isDue(records: waiting, storeBytes: storeBytes, at: now) else {
-                return false
-            }
-            schedule.notePurge(of: waiting, lasting: .seconds(600), at: now)
+            waiting += perHour
+            guard !schedule.isResting(at: now), schedule.isDue(records: waiting, at: now) else { return false }
+            schedule.notePurge(lasting: duration, at: now)
             waiting = 0
             return true
         }
     }
 
-    @Test("A small store purges within the hour, and a large one collects a day's erasures")
-    func daily() {
-        #expect(purges(storeBytes: 1 << 20, from: 1) == Array(1...60))
-        #expect(purges(storeBytes: 1 << 30, from: 1) == [25, 50])
+    @Test("The longer a purge took, the longer the next one waits, but at most a day")
+    func waiting() {
+        #expect(purges(lasting: .seconds(5)) == Array(0...60))
+        #expect(purges(lasting: .seconds(1_800)) == [0, 10, 20, 30, 40, 50, 60])
+        #expect(purges(lasting: .seconds(36_000)) == [0, 24, 48])
     }
 
-    @Test("Erasures don't wait after a restart, or if they fill a purge")
+    @Test("Erasures don't wait if they fill a purge")
     func withoutWaiting() {
-        #expect(purges(storeBytes: 1 << 30, from: 0).first == 0)
-        #expect(purges(storeBytes: 1 << 30, from: 1, perHour: PurgeSchedule.limit) == Array(1...60))
+        #expect(purges(lasting: .seconds(1_800), perHour: PurgeSchedule.limit) == Array(0...60))
     }
 }

@@ -22,17 +22,16 @@ struct ErasureProcessTests {
         }
     }
 
-    /// The registers and index rows of a stopped node that contain a text.
+    /// The registers of a stopped node in which some version contains a text.
     private func rows(_ cluster: TestCluster, _ node: Int, containing text: String) throws -> [String] {
-        let path = "\(cluster.directory)/node-\(node)/data"
-        let identity = try #require(try Store.identity(at: path))
-        let store = try Store.open(at: path, expecting: (identity.clusterID, identity.node))
-        defer { store.close() }
-        let bytes = Array(text.utf8)
-        let index = store.indexScan(prefix: [], limit: 1_000_000).filter { $0.firstRange(of: bytes) != nil }
-        return Set(store.keys(withContent: { $0.firstRange(of: bytes) != nil }, from: [], limit: .max).keys).sorted()
-            .map(\.text)
-            + index.map { String(decoding: $0, as: UTF8.self) }
+        let (store, bytes) = (try StoppedStore(at: "\(cluster.directory)/node-\(node)/data"), Array(text.utf8))
+        var keys: [String] = []
+        try store.forEachRegister { key, current in
+            var versions = [current]
+            store.forEachVersion(of: key, below: current.number) { versions.append($0) }
+            if versions.contains(where: { $0.content.firstRange(of: bytes) != nil }) { keys.append(key.text) }
+        }
+        return keys
     }
 
     private func waitForPurge(_ cluster: TestCluster, _ node: Int) async throws {
@@ -93,7 +92,8 @@ struct ErasureProcessTests {
         for node in 1...4 {
             // A stop in good order would flush the log and hide what it still held.
             cluster.kill(node)
-            #expect(try files(cluster, node, containing: Self.name) == [], "node \(node)")
+            // The index leaves out the letters that a row shares with the one before.
+            #expect(try files(cluster, node, containing: String(Self.name.dropFirst(2))) == [], "node \(node)")
             #expect(try rows(cluster, node, containing: Self.name) == [], "node \(node)")
         }
         let restored = try TestCluster(restoring: file, inPlaceOf: cluster)

@@ -72,7 +72,7 @@ struct SearchIndexTests {
                 try await compareWithScan(cluster, node, searching: pick(Self.searches))
                 continue
             }
-            // The last change is still in this node's backlog.
+            // The last change is still only in this node's memory.
             let records = try await list(cluster, node, "limit=1000").map { [$0] + $1 }
             cluster.kill(node)
             try await cluster.start([node])
@@ -83,9 +83,6 @@ struct SearchIndexTests {
                 for text in Self.searches { try await compareWithScan(cluster, other, searching: text) }
             }
             node = node % 3 + 1
-        }
-        try await cluster.wait("the backlog to be written") {
-            try await cluster.call(.GET, node, "/metrics").body.contains("\ne164_index_backlog_changes 0\n")
         }
     }
 }

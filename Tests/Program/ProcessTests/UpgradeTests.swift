@@ -46,6 +46,7 @@ struct UpgradeTests {
 
         #expect(try records(of: 1, cluster) == before.0)
         #expect(FileManager.default.contents(atPath: configuration) == before.1)
+        try downgrade(1, cluster)
         try await cluster.start([1, 2, 3], program: ReleasedCluster.program)
         try await expectReleasedData(cluster)
     }
@@ -87,7 +88,12 @@ struct UpgradeTests {
         let writer = NumberWriter(cluster, nodes: [1, 2, 3])
         async let writing: Void = writer.run()
         for program in [nil, ReleasedCluster.program] {
-            for node in 1...3 { try await writer.restart(node, program: program) { cluster.stop($0) } }
+            for node in 1...3 {
+                try await writer.restart(node, program: program) {
+                    cluster.stop($0)
+                    if program != nil { #expect(throws: Never.self) { try downgrade(node, cluster) } }
+                }
+            }
         }
         writer.stop()
         await writing
@@ -114,11 +120,43 @@ struct UpgradeTests {
         let update = try await cluster.run(["policy", "update", "porting.pinDays=3"], at: [2])
         try #require(update.status == 0, "\(update.text)")
         cluster.stop(1)
+        try downgrade(1, cluster)
         try await cluster.start([1], program: ReleasedCluster.program)
         try await cluster.wait("node 1 to serve the route") {
             try await cluster.call(.GET, 1, Self.number + "/route").json["ocn"] == "9104"
         }
         #expect(try await status(cluster).contains("A downgrade is safe as far back as release ac874518."))
+    }
+
+    @Test(
+        "The previous release refuses a store until it is downgraded, and then finds everything",
+        needsRelease,
+        .timeLimit(.minutes(3))
+    )
+    func indexAfterDowngrade() async throws {
+        let cluster = try TestCluster(ReleasedCluster())
+        defer { cluster.stopAllAndRemove() }
+        func found(_ word: String) async throws -> Bool {
+            try await cluster.call(.GET, 1, "/v1/numbers?ocn=9104&q=" + word).body.contains("+12127361000")
+        }
+        try await cluster.startAll()
+        #expect(try await found("john"))
+        try #require(try await cluster.call(.PATCH, 1, Self.number, body: #"{"cnam": "MARY ROE"}"#).status == 200)
+        let running = try ProgramHelp.run(["node", "--downgrade", "\(cluster.directory)/node-1/node.yaml"])
+        #expect(running.status == 1 && running.output.contains("has this store open"), "\(running.output)")
+        // The change's rows are only in memory.
+        cluster.kill(1)
+        try cluster.launch(1, program: ReleasedCluster.program)
+        try await cluster.wait("the release to refuse the store") { cluster.log(1).contains("the store has format 2") }
+        cluster.kill(1)
+
+        try downgrade(1, cluster)
+        try await cluster.start([1], program: ReleasedCluster.program)
+        #expect(try await [found("mary"), found("john")] == [true, false])
+        try #require(try await cluster.call(.PATCH, 1, Self.number, body: #"{"cnam": "OMAR POE"}"#).status == 200)
+        cluster.kill(1)
+        try await cluster.start([1])
+        #expect(try await [found("omar"), found("mary")] == [true, false])
     }
 
     /// The numbers that the release allocated still exist, with their history.
@@ -136,14 +174,16 @@ struct UpgradeTests {
     }
 
     /// Returns the latest acceptance of every register in a stopped node's store.
-    private func records(of node: Int, _ cluster: TestCluster) throws -> [RegisterKey: StoredRegister] {
-        let path = "\(cluster.directory)/node-\(node)/data"
-        let identity = try #require(try Store.identity(at: path))
-        let store = try Store.open(at: path, expecting: (identity.clusterID, identity.node))
-        defer { store.close() }
-        return store.keys(withContent: { _ in true }, from: [], limit: .max).keys.reduce(into: [:]) {
-            $0[$1] = store.register($1)
-        }
+    private func records(of node: Int, _ cluster: TestCluster) throws -> [RegisterKey: Version] {
+        var versions: [RegisterKey: Version] = [:]
+        try StoppedStore(at: "\(cluster.directory)/node-\(node)/data").forEachRegister { versions[$0] = $1 }
+        return versions
+    }
+
+    /// Prepares a stopped node for the previous release.
+    private func downgrade(_ node: Int, _ cluster: TestCluster) throws {
+        let result = try ProgramHelp.run(["node", "--downgrade", "\(cluster.directory)/node-\(node)/node.yaml"])
+        try #require(result.status == 0, "\(result.output)")
     }
 
     /// Sends a node the handshake of a stopped peer with another release, and returns the response. The first two

@@ -26,7 +26,11 @@ struct VerificationTests {
         let peers = try [1, 2].map { node in
             try #require(try Store.identity(at: "\(cluster.directory)/node-\(node)/data")).store
         }
-        let store = try Store.open(at: path, expecting: (identity.clusterID, identity.node))
+        let store = try Store.open(
+            at: path,
+            expecting: (identity.clusterID, identity.node),
+            indexRules: IndexRules(version: "none") { _, _, _ in }
+        )
         let durable = DispatchSemaphore(value: 0)
         store.start { if $0 == 3 { durable.signal() } }
         let last = store.lastFeedPosition

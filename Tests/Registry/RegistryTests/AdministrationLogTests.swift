@@ -67,10 +67,8 @@ struct AdministrationLogTests {
         try await rename("NEW")
         let recent = await rows().filter { !old.contains($0) }
         fixture.clock.advance(days: AdministrationLog.longestDays)
-        await registry.administration.backfill.prune()
+        await registry.administration.prune()
         #expect(await rows() == recent && recent.count == 1)
-        _ = await registry.administration.backfill.catchUp {}
-        #expect(await rows() == recent)
     }
 
     @Test("An account's address is not in the index, and leaves the log when the account is erased")
@@ -120,42 +118,6 @@ struct AdministrationLogTests {
         #expect(found.acts.contains { $0.provenance?.operation == .suspendNumber })
         let (later, earlier) = (try await names(), try await names(until: end))
         #expect(later.count < 40 && later.union(earlier).count == 40)
-    }
-
-    @Test("An upgraded node indexes earlier acts and says so meanwhile, also after a downgrade")
-    func upgrade() async throws {
-        try await allocate(0..<500)
-        for name in ["FIRST", "SECOND"] { try await rename(name) }
-        let (all, backfill) = (await rows(), registry.administration.backfill)
-        await fixture.registers.forgetIndex(all)
-        _ = await backfill.catchUp { throw CancellationError() }
-        #expect(try await search().isIndexing)
-        _ = await backfill.catchUp {}
-        #expect(await rows() == all)
-        #expect(try await !search().isIndexing)
-
-        try await rename("THIRD")
-        await fixture.registers.forgetIndex(await rows().filter { !all.contains($0) })
-        // A pause would mean that it has started over.
-        _ = await backfill.catchUp { throw CancellationError() }
-        #expect(try await names() == ["FIRST", "SECOND", "THIRD"])
-    }
-
-    @Test("Earlier acts are indexed even if the disk fills while their history is read")
-    func fullDisk() async throws {
-        try await allocate(0..<1)
-        for name in ["FIRST", "SECOND"] { try await rename(name) }
-        let (all, registers) = (await rows(), fixture.registers)
-        await registers.forgetIndex(all)
-        registers.interceptHistory { _ in
-            registers.setDiskFull(true)
-            return true
-        }
-        _ = await registry.administration.backfill.catchUp {
-            registers.interceptHistory { _ in true }
-            registers.setDiskFull(false)
-        }
-        #expect(await rows() == all)
     }
 
     @Test("An erasure under a hold is named, and what it erased is gone from the log")

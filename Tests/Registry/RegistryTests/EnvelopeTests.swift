@@ -1,6 +1,7 @@
 import Numbering
 import Paxos
 import Registry
+import RegistryTestSupport
 import Replication
 import Testing
 import Wire

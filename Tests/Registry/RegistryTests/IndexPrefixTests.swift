@@ -4,8 +4,9 @@ import Testing
 struct IndexPrefixTests {
     @Test("No index prefix is the start of another, so a row belongs to exactly one kind")
     func prefixesDoNotCollide() {
+        let all = IndexPrefix.allCases.map(\.rawValue) + NotePrefix.allCases.map(\.rawValue) + ["eB", "eK"]
+        for prefix in all { #expect(all.filter { $0.hasPrefix(prefix) } == [prefix]) }
         for prefix in IndexPrefix.allCases {
-            #expect(IndexPrefix.allCases.filter { $0.bytes.starts(with: prefix.bytes) } == [prefix])
             #expect(IndexPrefix(of: prefix.bytes + "9104".utf8) == prefix)
         }
     }

@@ -6,7 +6,7 @@ import Replication
 import Testing
 import Wire
 
-/// Existing stores hold rows that earlier releases derived, and a node deletes them by deriving them again.
+/// A node deletes rows by deriving them again, so other rows need another `RegistryIndex.version`.
 @Suite("Index rows for search words keep their stored form")
 struct SearchWordTests {
     private func allocated() async throws -> NumberRecord {
@@ -24,20 +24,15 @@ struct SearchWordTests {
     }
 
     private func rows(of record: NumberRecord) -> [String] {
-        var rows: [String] = []
-        WordIndex.forEachRow(of: RegisterKeys.key(record.number), version(of: record)) {
-            rows.append(String(decoding: $0, as: UTF8.self))
-        }
-        return rows
+        Keyring.empty.indexRows(of: RegisterKeys.key(record.number), version(of: record))
+            .map { String(decoding: $0, as: UTF8.self) }.filter { !$0.hasPrefix("u") }.sorted()
     }
 
     @Test("A number has one row for its carrier and one for each distinct word, except the country")
     func typical() async throws {
         let words = ["10025", "JANE", "NEW", "NY", "VIP", "YORK"]
         let record = try await allocated()
-        let others = RegistryIndex.rows(of: RegisterKeys.key(record.number), version(of: record))
-        #expect(others == [Array("h910412122200123.am".utf8)])
-        #expect(rows(of: record) == words.map { "w9104\($0).12122200123" })
+        #expect(rows(of: record) == ["h910412122200123.am"] + words.map { "w9104\($0).12122200123" })
     }
 
     @Test("ASCII text has the same words as text that also contains another character")
@@ -55,6 +50,25 @@ struct SearchWordTests {
             let plain = rows(of: record)
             record.location = text + "…"
             #expect(plain == rows(of: record), "\(text)")
+        }
+    }
+
+    @Test("A tag for which the word index has no room is found")
+    func manyWords() async throws {
+        let (fixture, number) = (try await RegistryFixture(), RegistryFixture.number("+12122200001"))
+        let tags = (0..<13).map { "a\($0)-b\($0)" } + ["last"]
+        let changes = try NumberChanges(["tags": tags.joined(separator: ",")])
+        let numbers = fixture.registry.numbers
+        _ = try await numbers.allocate(
+            number,
+            to: nil,
+            changes: changes,
+            RegistryFixture.request("a", fixture.verizonCaller)
+        )
+        var query = HoldingsQuery(limit: 9)
+        query.tag = "last"
+        for caller in [fixture.verizonCaller, fixture.administrator] {
+            #expect(try await numbers.list(query, caller: caller).items.map(\.record.number) == [number])
         }
     }
 }

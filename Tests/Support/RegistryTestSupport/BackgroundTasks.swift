@@ -11,8 +11,6 @@ extension Ports {
 
 extension Numbers {
     package func expireDue() async { await Scheduler().runOnce(expiration) }
-
-    package func expireUnindexed() async { await Scheduler().runOnce(unindexedExpiration) }
 }
 
 extension PortOrders {

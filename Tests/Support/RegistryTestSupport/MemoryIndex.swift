@@ -24,9 +24,14 @@ struct MemoryIndex {
     }
 
     private func rows(of key: RegisterKey, _ version: Version?) -> [[UInt8]] {
-        guard let version else { return [] }
-        var rows = keyring.indexRows(of: key, version)
-        keyring.forEachWordRow(of: key, version) { rows.append($0) }
+        version.map { keyring.indexRows(of: key, $0) } ?? []
+    }
+}
+
+extension Keyring {
+    package func indexRows(of key: RegisterKey, _ version: Version) -> [[UInt8]] {
+        var rows: [[UInt8]] = []
+        forEachIndexRow(of: key, version) { rows.append([UInt8]($0)) }
         return rows
     }
 }

@@ -16,14 +16,15 @@ extension MemoryRegisters {
 
     func noteRows(_ count: Int) { state.withLock { $0.otherRows += count } }
 
-    package func canReadHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> Bool { true }
+    package var indexRebuildPercent: Int? {
+        get { state.withLock { $0.indexRebuildPercent } }
+        set { state.withLock { $0.indexRebuildPercent = newValue } }
+    }
 
-    package func addIndex(_ rows: [[UInt8]]) async {
+    package func replaceNotes(_ old: [[UInt8]], with new: [[UInt8]]) async {
         state.withLock { state in
-            for row in rows {
-                state.store.updateIndexes { $0.rows.insert(row) }
-                state.behind[node]?.updateIndexes { $0.rows.insert(row) }
-            }
+            state.store.replaceNotes(old, with: new)
+            state.behind[node]?.replaceNotes(old, with: new)
         }
     }
 
@@ -72,7 +73,7 @@ extension MemoryRegisters {
     package var purgeCount: Int { state.withLock { $0.purges } }
 
     package func keys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey] {
-        MemoryView(node: self).keys(withContent: isWanted, from: [], limit: .max).keys
+        localStore.registers.filter { $1.contains { $0.content.withUnsafeBytes(isWanted) } }.keys.sorted()
     }
 
     func acceptances(after position: UInt64, limit: Int)

@@ -62,6 +62,7 @@ package final class MemoryRegisters: Registers {
         var proposals = 0
         var lookUps = 0
         var indexRows: Int = 0
+        var indexRebuildPercent: Int?
         var otherRows: Int = 0
         var reads = 0
         var lastFeedRead: UInt64?

@@ -9,6 +9,7 @@ package struct MemoryStore: Sendable {
     fileprivate var keylessIndex: MemoryIndex = MemoryIndex()
     fileprivate var indexes: [NodeID: MemoryIndex] = [:]
     var keys = SortedRows()
+    private(set) var notes: SortedRows = SortedRows()
     /// Each register's place in the feed.
     var positions: [RegisterKey: UInt64] = [:]
     /// Grows with every write.
@@ -25,6 +26,11 @@ package struct MemoryStore: Sendable {
         updateIndexes { $0.replace(base, with: history.last, of: key) }
     }
 
+    mutating func replaceNotes(_ old: [[UInt8]], with new: [[UInt8]]) {
+        for note in old { notes.remove(note) }
+        for note in new { notes.insert(note) }
+    }
+
     func index(of node: NodeID) -> SortedRows { (indexes[node] ?? keylessIndex).rows }
 
     mutating func updateIndexes(_ update: (inout MemoryIndex) -> Void) {
@@ -34,11 +40,6 @@ package struct MemoryStore: Sendable {
 }
 
 extension MemoryRegisters {
-    /// Adds the index rows of a version that this node accepted, but that was not chosen.
-    package func leaveRows(of version: Version, at key: RegisterKey) {
-        state.withLock { $0.store.updateIndexes { $0.replace(nil, with: version, of: key) } }
-    }
-
     /// Gives this node an index of the values that its keys open.
     package func index(with keyring: Keyring) {
         state.withLock { state in

@@ -22,16 +22,10 @@ struct MemoryView: LocalView {
         return registers.count < limit ? nil : registers.last?.key
     }
 
-    func keys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool, from cursor: [UInt8], limit: Int)
-        -> (keys: [RegisterKey], next: [UInt8]?)
-    {
-        let store = node.localStore
-        let rest = store.registers.keys.filter { !$0.bytes.lexicographicallyPrecedes(cursor) }.sorted()
-        node.noteRows(min(limit, rest.count))
-        let wanted = rest.prefix(limit).filter { key in
-            store.registers[key, default: []].contains { $0.content.withUnsafeBytes(isWanted) }
-        }
-        return (wanted, rest.dropFirst(limit).first?.bytes)
+    func notes(prefix: [UInt8], from first: [UInt8], limit: Int) -> [[UInt8]] {
+        let notes = Array(node.localStore.notes.rows(prefix: prefix, from: first).prefix(limit))
+        node.noteRows(notes.count)
+        return notes
     }
 
     func acceptances(after position: UInt64, limit: Int)

@@ -1,3 +1,4 @@
+import Dispatch
 import Glibc
 import Synchronization
 
@@ -78,10 +79,10 @@ extension Store {
     }
 
     private func writeCheckpoint(at path: String) throws(StoreError) {
-        // RocksDB lists its table files before it copies its log. A batch of the backlog that was written in between
-        // would be missing from the copy, although its cursor is in the log.
-        let write = { Result { [self] in try database.open.checkpoint(at: path) } }
-        if case .failure(let error) = backlog?.catchUp(write) ?? write() {
+        // RocksDB lists its table files before it copies its log. A run of the index that was stored in between would be
+        // missing from the copy, although the log has it in the list of runs.
+        if case .failure(let error) = index.writer.sync(execute: { Result { try database.open.checkpoint(at: path) } })
+        {
             throw .uncopyable((error as? DatabaseError)?.text ?? "\(error)")
         }
     }

@@ -38,9 +38,8 @@ extension Store {
     }
 
     private func adopt(_ copy: OpenDatabase) throws {
-        let text = try copy.get(.meta, MetaKey.identity) { $0.map { String(decoding: $0, as: UTF8.self) } }
-        guard let text, case .identity(let source) = StoreIdentity.parse(text), source.clusterID == identity.clusterID,
-            source.formatVersion == identity.formatVersion, try copy.number(MetaKey.quarantine) == 0
+        guard let source = try copy.identity(), source.clusterID == identity.clusterID,
+            try copy.number(MetaKey.quarantine) == 0
         else { throw StoreError.uncopyable("it has another cluster or format, or has lost data") }
         // C2: a copy would hide that this store has run before and was reset.
         guard try copy.get(.meta, MetaKey.witness(identity.store), { $0 == nil }) else {

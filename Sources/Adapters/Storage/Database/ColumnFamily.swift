@@ -11,8 +11,15 @@ enum ColumnFamily: Int, CaseIterable, Sendable {
     case feed
     /// Maps a register key and a version number to an earlier chosen version of that register. See `HistoryRow`.
     case history
-    /// Holds the index rows that `IndexRules` defines. Index rows have keys but no values.
-    case index
+    /// Holds the stored runs of the index. See `ListRow`.
+    case lists
+    /// Holds the keys of `Store+Notes.swift`.
+    case notes
+    /// Exists only in format 1. See `FormatChange`.
+    case formerIndex
+
+    /// The families that every format has.
+    static let records: [ColumnFamily] = [.default, .meta, .register, .feed, .history]
 
     var name: String {
         switch self {
@@ -21,7 +28,9 @@ enum ColumnFamily: Int, CaseIterable, Sendable {
         case .register: "register"
         case .feed: "feed"
         case .history: "history"
-        case .index: "index"
+        case .lists: "lists"
+        case .notes: "notes"
+        case .formerIndex: "index"
         }
     }
 }

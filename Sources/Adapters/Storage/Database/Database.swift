@@ -6,7 +6,6 @@ import Synchronization
 /// closes the database.
 final class Database: Sendable {
     private let current: Mutex<OpenDatabase?>
-    private let writeLock = Mutex(())
     private let purgeCanceled = Atomic(false)
 
     init(_ database: OpenDatabase) {
@@ -18,12 +17,6 @@ final class Database: Sendable {
     var open: OpenDatabase {
         guard let database = current.withLock({ $0 }) else { preconditionFailure("the store is closed") }
         return database
-    }
-
-    /// Runs `body` while the storage queue is blocked from writing. Use this method for a write that depends on data
-    /// that was just read.
-    func excludingWrites(_ body: () -> Void) {
-        writeLock.withLock { _ in body() }
     }
 
     var isPurgeCanceled: Bool { purgeCanceled.load(ordering: .acquiring) }

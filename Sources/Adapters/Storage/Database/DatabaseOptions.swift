@@ -10,15 +10,9 @@ struct DatabaseOptions: ~Copyable {
     let register: OpaquePointer
     /// The options for the `feed` column family, which has a smaller first level.
     let feed: OpaquePointer
-    /// The options for the `index` column family, which receives several rows for each record, in sorted order.
-    let index: OpaquePointer
-
-    /// How many level-0 files of the index start a compaction, unless they reach the first level's size sooner. Fewer
-    /// files make searches faster. More files save work, because each compaction rewrites the whole first level.
-    static let indexFiles = (usual: 2, underLoad: 16)
 
     /// Builds the options. If `creating` is true, a new database is created. If `creating` is false, a missing database
-    /// or column family is an error.
+    /// is an error.
     ///
     /// One LRU cache for all column families bounds the memory used by reads. Indexes and filters are kept in its
     /// high-priority pool, so memory does not grow with the number of records.
@@ -32,7 +26,6 @@ struct DatabaseOptions: ~Copyable {
         defer { rocksdb_options_destroy(plain) }
 
         rocksdb_options_set_create_if_missing(plain, creating ? 1 : 0)
-        rocksdb_options_set_create_missing_column_families(plain, creating ? 1 : 0)
         rocksdb_options_set_error_if_exists(plain, creating ? 1 : 0)
         DatabaseOptions.setSafety(plain)
         DatabaseOptions.setMemory(plain, options)
@@ -51,16 +44,10 @@ struct DatabaseOptions: ~Copyable {
             with: [Self.noResume, Self.boundedMerges] + [Self.fixedManifestLimit].filter(Self.isKnown)
         )
         let register = try DatabaseOptions.copy(general, with: [Self.filesOfOneKind, Self.sortedInserts])
-        let index = try DatabaseOptions.copy(general, with: [Self.sortedInserts])
-        rocksdb_options_set_level0_file_num_compaction_trigger(index, Int32(Self.indexFiles.usual))
-        // Leave room for the files that arrive during a compaction.
-        rocksdb_options_set_level0_slowdown_writes_trigger(index, Int32(2 * Self.indexFiles.underLoad))
-        rocksdb_options_set_level0_stop_writes_trigger(index, Int32(3 * Self.indexFiles.underLoad))
         // Only the `register` column family needs a Bloom filter. Allocating a number for the first time looks up a
         // register that does not exist, and the filter avoids a disk read for that lookup. Reads of `meta` and `feed`
-        // hit existing rows, and `history` and `index` are scanned.
+        // hit existing rows, and the others are scanned.
         DatabaseOptions.setTable(general, cache: cache, filterBitsPerKey: nil)
-        DatabaseOptions.setTable(index, cache: cache, filterBitsPerKey: nil)
         DatabaseOptions.setTable(register, cache: cache, filterBitsPerKey: 10)
         // Give the memtable a Bloom filter too. The filter uses a sixteenth of the write buffer and avoids most
         // searches of the memtable's skip list.
@@ -73,22 +60,19 @@ struct DatabaseOptions: ~Copyable {
         self.feed = feed
         self.general = general
         self.register = register
-        self.index = index
     }
 
     deinit {
         rocksdb_options_destroy(general)
         rocksdb_options_destroy(register)
         rocksdb_options_destroy(feed)
-        rocksdb_options_destroy(index)
     }
 
     func forFamily(_ family: ColumnFamily) -> OpaquePointer {
         switch family {
         case .register: register
         case .feed: feed
-        case .index: index
-        case .default, .meta, .history: general
+        case .default, .meta, .history, .lists, .notes, .formerIndex: general
         }
     }
 
@@ -132,7 +116,7 @@ struct DatabaseOptions: ~Copyable {
         rocksdb_options_set_level_compaction_dynamic_level_bytes(options, 1)
         // The first level matches the size of level 0 and has small files. New rows are spread across all keys, so each
         // compaction rewrites the whole first level. At RocksDB's default first-level size of 256 MB, each compaction
-        // would rewrite the entire index for ten million records.
+        // would rewrite a million records.
         rocksdb_options_set_max_bytes_for_level_base(options, 32 << 20)
         rocksdb_options_set_target_file_size_base(options, 8 << 20)
         // Use larger files in deeper levels, because each open file needs a file descriptor.

@@ -6,20 +6,24 @@ import Glibc
 /// The `Sendable` conformance is `@unchecked` because the handles never change and RocksDB does its own locking.
 final class OpenDatabase: @unchecked Sendable {
     private let database: OpaquePointer
-    private let families: [OpaquePointer]
+    /// The open families, by the raw values of `ColumnFamily`.
+    private let handles: [OpaquePointer?]
     private let cache: OpaquePointer
     private let reading: OpaquePointer
     private let writing: OpaquePointer
     private let syncing: OpaquePointer
-    /// The index's settings, which a table file for it must share.
-    private let indexSettings: OpaquePointer
+    /// The settings of `lists`, which a table file for it must share.
+    private let listSettings: OpaquePointer
 
+    /// Opens a database of either format, and adds the families that it lacks for the current one. If it `isReadOnly`,
+    /// only the records can be read.
     init(
         path: String,
         options: StoreOptions,
         creating: Bool,
         pausesCompactions: Bool = false,
-        isReadOnly: Bool = false
+        isReadOnly: Bool = false,
+        addsFormerIndex: Bool = false
     ) throws(DatabaseError) {
         guard let cache = rocksdb_cache_create_lru(options.blockCacheBytes) else {
             throw DatabaseError("out of memory")
@@ -31,8 +35,14 @@ final class OpenDatabase: @unchecked Sendable {
                 creating: creating,
                 pausesCompactions: pausesCompactions
             )
-            (database, families) = try OpenDatabase.open(path, settings, isReadOnly: isReadOnly)
-            indexSettings = rocksdb_options_create_copy(settings.index)
+            let found: [ColumnFamily] = OpenDatabase.families(at: path)
+            // A family of records that is missing must remain an error.
+            let isWhole: Bool = ColumnFamily.records.allSatisfy(found.contains)
+            rocksdb_options_set_create_missing_column_families(settings.general, creating || isWhole ? 1 : 0)
+            let former: [ColumnFamily] = addsFormerIndex || found.contains(.formerIndex) ? [.formerIndex] : []
+            let families: [ColumnFamily] = ColumnFamily.records + (isReadOnly ? [] : [.lists, .notes] + former)
+            (database, handles) = try OpenDatabase.open(path, families, settings, isReadOnly: isReadOnly)
+            listSettings = rocksdb_options_create_copy(settings.general)
         } catch {
             rocksdb_cache_destroy(cache)
             throw error
@@ -44,15 +54,30 @@ final class OpenDatabase: @unchecked Sendable {
         rocksdb_writeoptions_set_sync(syncing, 1)
     }
 
+    /// Returns the families of the database in a directory. If they can't be listed, opening it says why.
+    static func families(at path: String) -> [ColumnFamily] {
+        let options: OpaquePointer? = rocksdb_options_create()
+        defer { rocksdb_options_destroy(options) }
+        var count: Int = 0
+        guard let names = try? DatabaseError.checked({ rocksdb_list_column_families(options, path, &count, $0) }) else {
+            return []
+        }
+        defer { rocksdb_list_column_families_destroy(names, count) }
+        let found: [String] = (0..<count).compactMap { names[$0].map { String(cString: $0) } }
+        return ColumnFamily.allCases.filter { found.contains($0.name) }
+    }
+
+    /// `families` must be the first ones of `ColumnFamily`.
     private static func open(
         _ path: String,
+        _ families: [ColumnFamily],
         _ settings: borrowing DatabaseOptions,
         isReadOnly: Bool
-    ) throws(DatabaseError) -> (OpaquePointer, [OpaquePointer]) {
-        let names = ColumnFamily.allCases.map { strdup($0.name) }
+    ) throws(DatabaseError) -> (OpaquePointer, [OpaquePointer?]) {
+        let names = families.map { strdup($0.name) }
         defer { for name in names { free(name) } }
         let namePointers = names.map { UnsafePointer<CChar>($0) }
-        let options: [OpaquePointer?] = ColumnFamily.allCases.map { settings.forFamily($0) }
+        let options: [OpaquePointer?] = families.map { settings.forFamily($0) }
         var handles = [OpaquePointer?](repeating: nil, count: names.count)
         let general = settings.general
         // A store that is only read never votes, so the intact start of a damaged log is better than nothing.
@@ -73,7 +98,7 @@ final class OpenDatabase: @unchecked Sendable {
                 : rocksdb_open_column_families(general, path, count, namePointers, options, &handles, message)
         }
         guard let database else { throw DatabaseError("RocksDB returned neither a database nor an error") }
-        return (database, handles.compactMap { $0 })
+        return (database, handles)
     }
 
     static func makeReadOptions() -> OpaquePointer {
@@ -84,16 +109,23 @@ final class OpenDatabase: @unchecked Sendable {
     }
 
     deinit {
-        for family in families { rocksdb_column_family_handle_destroy(family) }
+        for handle in handles { rocksdb_column_family_handle_destroy(handle) }
         rocksdb_close(database)
         rocksdb_readoptions_destroy(reading)
         rocksdb_writeoptions_destroy(writing)
         rocksdb_writeoptions_destroy(syncing)
-        rocksdb_options_destroy(indexSettings)
+        rocksdb_options_destroy(listSettings)
         rocksdb_cache_destroy(cache)
     }
 
-    func handle(_ family: ColumnFamily) -> OpaquePointer { families[family.rawValue] }
+    func handle(_ family: ColumnFamily) -> OpaquePointer? { handles[family.rawValue] }
+
+    private var families: ArraySlice<ColumnFamily> { ColumnFamily.allCases.prefix(handles.count) }
+
+    /// Deletes a family, which must not be used afterward.
+    func drop(_ family: ColumnFamily) throws(DatabaseError) {
+        try DatabaseError.checked { rocksdb_drop_column_family(database, handle(family), $0) }
+    }
 
     /// Reads one row and passes its bytes to `body`, or passes `nil` if the row does not exist. The bytes are not
     /// copied into an array.
@@ -187,31 +219,31 @@ final class OpenDatabase: @unchecked Sendable {
         }
     }
 
-    /// Applies changes to the index atomically and durably, by writing a table file at `path` and moving it into the
+    /// Adds sorted rows to `lists` atomically and durably, by writing a table file at `path` and moving it into the
     /// database.
-    func ingest(_ changes: SortedIndexChanges, through path: String) throws(DatabaseError) {
+    func ingest(lists: [(key: [UInt8], value: [UInt8])], through path: String) throws(DatabaseError) {
         RocksDBCounters.switchOff()
         let environment = rocksdb_envoptions_create()
         defer { rocksdb_envoptions_destroy(environment) }
-        let file = rocksdb_sstfilewriter_create(environment, indexSettings)
+        let file = rocksdb_sstfilewriter_create(environment, listSettings)
         defer { rocksdb_sstfilewriter_destroy(file) }
         try DatabaseError.checked { rocksdb_sstfilewriter_open(file, path, $0) }
-        try DatabaseError.checked { message in
-            changes.forEachChange { row, isDeletion in
-                let key = row.baseAddress?.assumingMemoryBound(to: CChar.self)
-                if isDeletion {
-                    rocksdb_sstfilewriter_delete(file, key, row.count, message)
-                } else {
-                    rocksdb_sstfilewriter_put(file, key, row.count, key, 0, message)
-                }
-            }
+        for (key, value) in lists {
+            try DatabaseError.checked { rocksdb_sstfilewriter_put(file, key, key.count, value, value.count, $0) }
         }
         try DatabaseError.checked { rocksdb_sstfilewriter_finish(file, $0) }
         let options = rocksdb_ingestexternalfileoptions_create()
         defer { rocksdb_ingestexternalfileoptions_destroy(options) }
         rocksdb_ingestexternalfileoptions_set_move_files(options, 1)
         try DatabaseError.checked { message in
-            path.withCString { rocksdb_ingest_external_file_cf(database, handle(.index), [$0], 1, options, message) }
+            path.withCString { rocksdb_ingest_external_file_cf(database, handle(.lists), [$0], 1, options, message) }
+        }
+    }
+
+    /// Deletes the table files below level 0 whose keys all lie in a range.
+    func deleteFiles(of family: ColumnFamily, from first: [UInt8], to end: [UInt8]) throws(DatabaseError) {
+        try DatabaseError.checked {
+            rocksdb_delete_file_in_range_cf(database, handle(family), first, first.count, end, end.count, $0)
         }
     }
 
@@ -219,7 +251,7 @@ final class OpenDatabase: @unchecked Sendable {
     func flush() throws(DatabaseError) {
         let options = rocksdb_flushoptions_create()
         defer { rocksdb_flushoptions_destroy(options) }
-        for family in families { try DatabaseError.checked { rocksdb_flush_cf(database, options, family, $0) } }
+        for handle in handles { try DatabaseError.checked { rocksdb_flush_cf(database, options, handle, $0) } }
     }
 
     /// Compacts a key range down to the last level, which removes replaced and deleted rows from the files. Blocks
@@ -261,16 +293,11 @@ final class OpenDatabase: @unchecked Sendable {
 
     /// The size of the table files on disk in bytes, excluding logs.
     var fileBytes: UInt64 {
-        ColumnFamily.allCases.reduce(0) { $0 + property("rocksdb.total-sst-files-size", of: $1) }
+        families.reduce(0) { $0 + property("rocksdb.total-sst-files-size", of: $1) }
     }
 
     func pauseCompactions(_ isPaused: Bool) {
-        for family in ColumnFamily.allCases { set("disable_auto_compactions", to: "\(isPaused)", of: family) }
-    }
-
-    /// Sets how many level-0 files of the index start a compaction.
-    func compactIndex(atFiles count: Int) {
-        set("level0_file_num_compaction_trigger", to: "\(count)", of: .index)
+        for family in families { set("disable_auto_compactions", to: "\(isPaused)", of: family) }
     }
 
     /// Changes a setting until the database is closed. Writes wait while RocksDB syncs its options file and manifest.

@@ -92,6 +92,12 @@ struct RowIterator: ~Copyable {
         }
     }
 
+    /// Moves to the last row whose key is before `key`.
+    func seek(before key: [UInt8]) {
+        rocksdb_iter_seek_for_prev(iterator, key, key.count)
+        if isValid, self.key.elementsEqual(key) { previous() }
+    }
+
     /// Throws if an error ended the iteration early, so that callers don't mistake the error for the end of the rows.
     func check() throws(DatabaseError) {
         let iterator = iterator

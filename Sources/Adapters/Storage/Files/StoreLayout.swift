@@ -22,8 +22,8 @@ struct StoreLayout: Sendable {
     /// A directory for temporary files. It is emptied at every start, because they may hold erased data.
     var scratch: String { path + "/scratch" }
 
-    /// The table file that `IndexBacklog` is writing.
-    var indexFile: String { scratch + "/index.sst" }
+    /// A table file of the index while it is being written.
+    func indexFile(_ id: UInt64) -> String { scratch + "/index-\(id).sst" }
 
     /// The copy of the database that is being sent to a new node.
     var checkpoint: String { scratch + "/checkpoint" }

@@ -11,39 +11,24 @@ extension Store {
         limit: Int = 1_000
     ) -> [Version] {
         guard first <= last else { return [] }
-        return reading { try history(key, from: first, through: last, limit: limit, in: $0) }
-    }
-
-    /// Whether `history` can read these versions without stopping the process, and no other damage is known.
-    package func canReadHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) -> Bool {
-        damage == nil
-            && reading { try? history(key, from: numbers.lowerBound, through: numbers.upperBound, limit: .max, in: $0) }
-                != nil
-    }
-
-    private func history(
-        _ key: RegisterKey,
-        from first: UInt64,
-        through last: UInt64,
-        limit: Int,
-        in database: OpenDatabase
-    ) throws -> [Version] {
-        // Read the current version first. If a write moves that version into the history in the meantime, the
-        // history scan still finds it.
-        let latest = try chosenVersion(key, database)?.version
-        var versions: [Version] = []
-        let end = HistoryRow.key(key, last) + [0]
-        let rows = RowIterator(database, .history, from: HistoryRow.key(key, first), to: end)
-        while versions.count < limit, rows.isValid {
-            versions.append(try HistoryRow.decode(rows.value, number: try HistoryRow.number(rows.key)))
-            rows.next()
+        return reading { database in
+            // Read the current version first. If a write moves that version into the history in the meantime, the
+            // history scan still finds it.
+            let latest = try chosenVersion(key, database)?.version
+            var versions: [Version] = []
+            let end = HistoryRow.key(key, last) + [0]
+            let rows = RowIterator(database, .history, from: HistoryRow.key(key, first), to: end)
+            while versions.count < limit, rows.isValid {
+                versions.append(try HistoryRow.decode(rows.value, number: try HistoryRow.number(rows.key)))
+                rows.next()
+            }
+            try rows.check()
+            if let latest, (first...last).contains(latest.number), versions.count < limit,
+                latest.number > versions.last?.number ?? 0
+            {
+                versions.append(latest)
+            }
+            return versions
         }
-        try rows.check()
-        if let latest, (first...last).contains(latest.number), versions.count < limit,
-            latest.number > versions.last?.number ?? 0
-        {
-            versions.append(latest)
-        }
-        return versions
     }
 }

@@ -37,7 +37,7 @@ extension OpenDatabase {
         }
     }
 
-    private func unsettled(after settledThrough: UInt64) throws -> [RecoveredState.Unsettled] {
+    func unsettled(after settledThrough: UInt64) throws -> [RecoveredState.Unsettled] {
         var unsettled: [RecoveredState.Unsettled] = []
         guard settledThrough < .max else { return [] }
         let rows = RowIterator(self, .feed, from: [UInt8](ordered: settledThrough + 1), to: nil)

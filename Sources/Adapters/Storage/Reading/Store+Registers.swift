@@ -36,7 +36,7 @@ extension Store {
     /// Returns this node's view of a register, or `nil` if this store has no row for the register. See `ChosenVersion`
     /// for its limitations.
     public func chosenVersion(_ key: RegisterKey) -> ChosenVersion? {
-        reading { database in try chosenVersion(key, database) }
+        hot.view(of: key) { reading { database in try chosenVersion(key, database) } }
     }
 
     /// Returns this node's view of each register, in the order of the keys.

@@ -97,20 +97,8 @@ extension Store {
         }
     }
 
-    private static func registerKey(_ bytes: UnsafeRawBufferPointer) throws(MalformedRow) -> RegisterKey {
+    static func registerKey(_ bytes: UnsafeRawBufferPointer) throws(MalformedRow) -> RegisterKey {
         guard let key = RegisterKey(checking: bytes) else { throw MalformedRow(what: "register key") }
         return key
-    }
-
-    /// Returns up to `limit` index rows that begin with `prefix`, in byte order. To get the next page, pass the last
-    /// row as `after`. Index rows are only hints, as `IndexRules` explains.
-    public func indexScan(prefix: [UInt8], after: [UInt8]? = nil, limit: Int) -> [[UInt8]] {
-        let walk = index(prefix: prefix, from: after.map { $0 + [0] } ?? prefix)
-        var rows: [[UInt8]] = []
-        while rows.count < limit, let row = walk.row {
-            rows.append(row)
-            walk.next()
-        }
-        return rows
     }
 }

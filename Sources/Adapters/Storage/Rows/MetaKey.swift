@@ -13,9 +13,8 @@ enum MetaKey {
     /// The key for the total number of synced batches that this store has written, including the batch that stores the
     /// count.
     static let commitSequence = [UInt8]("commit-sequence".utf8)
-    /// The key for the position in the replication log through which `DeferredRows` are written. A store without this
-    /// key has them all.
-    static let indexedThrough = [UInt8]("indexed-through".utf8)
+    /// The key for the list of the index's runs. See `IndexFiles`.
+    static let index: [UInt8] = Array("index".utf8)
     /// The key for the `StoreOrigin` of a store that began as a copy: the node, and then the position.
     static let origin = [UInt8]("origin".utf8)
 
@@ -33,6 +32,23 @@ enum MetaKey {
 
     /// The key prefix shared by all purge entries.
     private static let purges = [UInt8]("purged/".utf8)
+
+    /// The start of the keys that say whose history got versions while the log ended at a position. Such versions have no
+    /// entry in the log, from which the index could derive them after a crash. The register's key follows.
+    static func addedHistory(at position: UInt64) -> [UInt8] { Array("added/".utf8) + [UInt8](ordered: position) }
+
+    /// The key prefix of the index rows that the next purge removes.
+    static let erasedRows: [UInt8] = Array("erased/".utf8)
+
+    /// An empty row stands for every deleted row in the index.
+    static func erasedRow(_ row: [UInt8], of key: RegisterKey) -> [UInt8] { erasedRows + key.bytes + [0] + row }
+
+    static func erasedRow(_ listed: [UInt8]) throws(MalformedRow) -> (key: RegisterKey, row: [UInt8]) {
+        guard let end = listed.firstIndex(of: 0),
+            let key = listed[erasedRows.count..<end].withUnsafeBytes({ RegisterKey(checking: $0) })
+        else { throw MalformedRow(what: "meta") }
+        return (key, Array(listed[(end + 1)...]))
+    }
 
     private static let witnessPrefix = [UInt8]("witness/".utf8)
 

@@ -44,6 +44,13 @@ package struct RowReader {
         return value
     }
 
+    /// Reads a variable-length count, and that many bytes.
+    mutating func counted() throws(MalformedRow) -> UnsafeRawBufferPointer {
+        guard let count = Int(exactly: try variable()), count <= rest.count else { throw malformed }
+        defer { rest = UnsafeRawBufferPointer(rebasing: rest[count...]) }
+        return UnsafeRawBufferPointer(rebasing: rest[..<count])
+    }
+
     mutating func hash() throws(MalformedRow) -> ValueHash {
         let high = try ordered()
         return ValueHash(high: high, low: try ordered())

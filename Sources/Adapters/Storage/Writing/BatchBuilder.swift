@@ -3,38 +3,56 @@ import Replication
 
 /// Turns store writes into the rows of one batch (safety rule 24).
 ///
-/// Registers and index rows are sorted by key, because RocksDB starts the search for a new row's position at the
+/// Registers are sorted by key, because RocksDB starts the search for a new row's position at the
 /// previously inserted row. Writes to the same row keep their order.
 struct BatchBuilder {
     private let rules: IndexRules
     private var registers: [(key: RegisterKey, write: Int)] = []
-    private var index = IndexChanges()
     // Buffers that are reused for each row.
     private var key: [UInt8] = []
     private var value: [UInt8] = []
 
     /// Whether the batch has to be synced.
     private(set) var mustSync = false
-    /// The last replication log position in the batch, or 0 if there is none.
-    private(set) var lastPosition: UInt64 = 0
+    /// The replication log's last position, with this batch.
+    private(set) var lastPosition: UInt64
+    /// The number of versions in the batch, accepted or earlier.
+    private(set) var versions: Int = 0
     /// The last round bound in the batch, or 0 if there is none.
     private(set) var roundBound: UInt64 = 0
     /// The last settled position in the batch, or 0 if there is none.
     private(set) var settledThrough: UInt64 = 0
 
-    init(rules: IndexRules) {
+    init(rules: IndexRules, after position: UInt64) {
         self.rules = rules
+        lastPosition = position
     }
 
     /// Adds all writes to a batch. Call this method only once per batch.
     mutating func add(_ writes: [StoreWrite], to batch: borrowing WriteBatch) {
         registers.reserveCapacity(writes.count)
-        for place in writes.indices { add(writes[place], at: place, to: batch) }
+        for place in writes.indices {
+            add(writes[place], at: place, to: batch)
+            if let key = Self.addedHistory(in: writes[place...]) {
+                batch.put(.meta, MetaKey.addedHistory(at: lastPosition) + key.bytes, [])
+            }
+        }
         registers.sort { $0.key < $1.key }
         for (key, place) in registers {
             if case .accept(_, let row, _, _) = writes[place] { putRegister(key, row, to: batch) }
         }
-        index.sorted().write(to: batch)
+    }
+
+    /// Returns the register whose history the first write adds to, unless the next write leads to it anyway.
+    private static func addedHistory(in writes: ArraySlice<StoreWrite>) -> RegisterKey? {
+        switch writes[writes.startIndex] {
+        case .history(let key, _), .leaveBranch(let key, _, _):
+            switch writes.dropFirst().first {
+            case .history(key, _)?, .accept(key, _, _, _)?: nil
+            default: key
+            }
+        default: nil
+        }
     }
 
     private mutating func add(_ write: StoreWrite, at place: Int, to batch: borrowing WriteBatch) {
@@ -49,21 +67,18 @@ struct BatchBuilder {
             registers.append((key, place))
             putFeed(key, row.accepted.ballot, at: row.feedSequence, isChosen: false, to: batch)
             if replacing != 0 { batch.delete(.feed, [UInt8](ordered: replacing)) }
-            let rows = rules.rows(key, row.accepted.version)
-            for row in rows { index.put(row) }
+            versions += 1
             if let settledBase {
                 putHistory(key, settledBase, to: batch)
                 if !rules.keepsHistory(key) {
                     batch.delete(.history, from: HistoryRow.key(key, 0), to: HistoryRow.key(key, settledBase.number))
                 }
-                let past = rules.rows(key, settledBase).filter { !rows.contains($0) }
-                for row in rules.lasting(past) { index.put(row) }
             }
-        case .chosen(let key, let row, let previous):
-            if let previous { deleteIndexes(key, of: previous, exceptOf: row.accepted.version) }
+        case .chosen:
+            break
         case .history(let key, let version):
             putHistory(key, version, to: batch)
-            for row in rules.lasting(rules.rows(key, version)) { index.put(row) }
+            versions += 1
         case .displaced(let key, let version):
             startRow()
             HistoryRow.encode(version, into: &value)
@@ -71,6 +86,8 @@ struct BatchBuilder {
         case .leaveBranch(let key, let displaced, let history):
             batch.delete(.meta, DisplacedRow.key(key, displaced))
             batch.delete(.history, from: HistoryRow.key(key, 0), to: HistoryRow.key(key, .max))
+            // Nothing says any longer which index rows that branch had.
+            batch.put(.meta, MetaKey.erasedRow([], of: key), [])
             for version in history { add(.history(key, version), at: place, to: batch) }
         case .mark(let store, let mark):
             batch.put(.meta, MetaKey.mark(store), MetaKey.row([mark]))
@@ -122,14 +139,6 @@ struct BatchBuilder {
         HistoryRow.encodeKey(key, version.number, into: &self.key)
         HistoryRow.encode(version, into: &value)
         batch.put(.history, self.key, value)
-    }
-
-    private mutating func deleteIndexes(_ key: RegisterKey, of previous: Version, exceptOf current: Version) {
-        let old = rules.rows(key, previous)
-        guard !old.isEmpty else { return }
-        // Keep the index rows that the new version also has, and the rows that are meant to outlive their version.
-        let kept = rules.rows(key, current) + rules.lasting(old)
-        for row in old where !kept.contains(row) { index.delete(row) }
     }
 
     private mutating func startRow() {

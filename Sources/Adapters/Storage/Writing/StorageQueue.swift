@@ -23,8 +23,8 @@ final class StorageQueue: Sendable {
     }
 
     private let database: Database
-    private let rules: IndexRules
-    private let backlog: IndexBacklog?
+    private let index: Index
+    private let hot: HotRegisters
     private let overlay: ChosenOverlay
     private let tail: FeedTail
     private let applied: AppliedPositions
@@ -38,8 +38,8 @@ final class StorageQueue: Sendable {
 
     init(
         database: Database,
-        rules: IndexRules,
-        backlog: IndexBacklog?,
+        index: Index,
+        hot: HotRegisters,
         overlay: ChosenOverlay,
         tail: FeedTail,
         applied: AppliedPositions,
@@ -50,8 +50,8 @@ final class StorageQueue: Sendable {
         fail: @escaping @Sendable (StorageQueueFailure) -> Never
     ) {
         self.database = database
-        self.rules = rules
-        self.backlog = backlog
+        self.index = index
+        self.hot = hot
         self.overlay = overlay
         self.tail = tail
         self.applied = applied
@@ -75,15 +75,15 @@ final class StorageQueue: Sendable {
         var marks: [UInt64] = []
         var rows: [StoreWrite] = []
         for write in writes {
-            if case .chosen(_, let row, let previous) = write {
+            if case .chosen(_, let row) = write {
                 marks.append(row.feedSequence)
-                // Without a previous version, there are no index rows to remove.
-                if previous == nil { continue }
+                continue
             }
             if rows.isEmpty { rows.reserveCapacity(writes.count) }
             rows.append(write)
         }
         overlay.insert(marks)
+        if !marks.isEmpty { index.follow(.chosen(marks), changes: 0) }
         let isDone = rows.isEmpty && !marks.isEmpty && overlay.count <= markLimit
         var report: (@Sendable (UInt64) -> Void)?
         let (mustWake, count) = state.withLock { state in
@@ -126,7 +126,7 @@ final class StorageQueue: Sendable {
         thread.sync {
             drain()
             if writesMarks { writeMarks(beyond: 0) }
-            backlog?.close()
+            index.close()
         }
         // Release the callback, because it may hold a strong reference to the store's owner.
         state.withLock { $0.onDurable = nil }
@@ -154,6 +154,7 @@ final class StorageQueue: Sendable {
             state.counters.add(writes: writes.count, wasSynced: synced != nil)
         }
         onDurable?(through)
+        defer { index.keepUp() }
         // The witness file is updated after the responses are sent, so no request waits for that write.
         guard let synced else { return }
         if !witness.note(feedSequence: synced.feedSequence, roundBound: synced.roundBound) {
@@ -165,18 +166,17 @@ final class StorageQueue: Sendable {
     private func write(_ writes: [StoreWrite], sequence: UInt64) -> StoreWitness? {
         let database = database.open
         let batch = WriteBatch(database)
-        var builder = BatchBuilder(rules: rules)
+        var builder = BatchBuilder(rules: index.rules, after: applied.lastPosition)
         builder.add(writes, to: batch)
         if builder.mustSync { batch.put(.meta, MetaKey.commitSequence, [UInt8](ordered: sequence)) }
-        self.database.excludingWrites {
-            do throws(DatabaseError) {
-                if !batch.isEmpty { try database.write(batch, synced: builder.mustSync) }
-            } catch {
-                // Never retry a failed write (safety rule 22).
-                fail(.write(error.text))
-            }
+        do throws(DatabaseError) {
+            if !batch.isEmpty { try database.write(batch, synced: builder.mustSync) }
+        } catch {
+            // Never retry a failed write (safety rule 22).
+            fail(.write(error.text))
         }
-        backlog?.append(writes)
+        index.follow(.stored(writes), changes: builder.versions)
+        hot.note(writes)
         // The order matters: a reader that no longer finds a position in the overlay rechecks the settled position.
         tail.note(writes)
         applied.raise(settledThrough: builder.settledThrough, last: builder.lastPosition)
@@ -194,12 +194,12 @@ final class StorageQueue: Sendable {
         guard positions.count > limit else { return }
         let database = database.open
         let batch = WriteBatch(database)
-        var builder = BatchBuilder(rules: rules)
+        var builder = BatchBuilder(rules: index.rules, after: applied.lastPosition)
         do {
             // If a replication log row is missing, its value was superseded by a newer one. The row can't reappear,
             // because this queue is the only writer.
-            try database.get(.feed, positions.map { [UInt8](ordered: $0) }) { index, row in
-                if let row { builder.mark(try FeedRow(row), at: positions[index], in: batch) }
+            try database.get(.feed, positions.map { [UInt8](ordered: $0) }) { place, row in
+                if let row { builder.mark(try FeedRow(row), at: positions[place], in: batch) }
             }
             try database.write(batch, synced: false)
         } catch {

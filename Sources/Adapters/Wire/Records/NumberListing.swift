@@ -2,7 +2,7 @@ public import Numbering
 
 /// The fields of a number's record from which its index rows are built.
 ///
-/// Every node builds index rows for every version that it accepts, so these fields are decoded without the rest of the
+/// Every node builds index rows for every chosen version, so these fields are decoded without the rest of the
 /// record.
 public struct NumberListing: Hashable, Sendable {
     public let number: TelephoneNumber
@@ -14,8 +14,8 @@ public struct NumberListing: Hashable, Sendable {
     public let tags: [String]
     public let reference: String?
     public let customer: CustomerID?
-    package let port: NumberPort?
-    public let certificate: NumberCertificate?
+    @Boxed package var port: NumberPort?
+    @Boxed package var certificate: NumberCertificate?
     /// Whether the record needs a full decode. A full decode is needed if the record has PINs, ports, contacts or
     /// locks, or has just lost its last lock.
     public let hasProtection: Bool
@@ -34,28 +34,15 @@ extension NumberListing {
             tags: record.tags,
             reference: record.reference,
             customer: record.customer,
-            port: record.port,
-            certificate: record.certificate,
             hasProtection: record.pin != nil || record.portProtection != .none || record.port != nil
                 || !record.locks.isEmpty || record.contacts != .none
                 || record.requests.entries.last?.operation == .unlockNumber
         )
+        (_port, _certificate) = (record.$port, record.$certificate)
     }
 }
 
 extension RecordCodec {
-    /// Whether the content, if it is a number's, shows a legal hold. This is quick enough for every version in a store.
-    package static func showsHold(_ bytes: UnsafeRawBufferPointer) throws(WireError) -> Bool {
-        var reader = ProtobufReader(bytes)
-        while let tag = try reader.tag() {
-            if case .varint(17) = tag {
-                return !NumberLocks(rawValue: try reader.number("locks")).isDisjoint(with: .holds)
-            }
-            try reader.skip(tag)
-        }
-        return false
-    }
-
     /// Decodes only the carrier of a number's record.
     package static func carrier(ofNumber bytes: [UInt8]) throws(WireError) -> OCN? {
         try decode(bytes, "number") { (reader) throws(WireError) -> OCN? in
@@ -85,8 +72,8 @@ extension ProtobufReader {
         var tags: [String] = []
         var reference: String?
         var customer: CustomerID?
-        var port: NumberPort?
-        var certificate: NumberCertificate?
+        @Boxed var port: NumberPort?
+        @Boxed var certificate: NumberCertificate?
         var hasProtection = false
         var lastRequest: ProtobufReader?
         while let tag = try tag() {
@@ -115,7 +102,7 @@ extension ProtobufReader {
         if !hasProtection, let operation = try lastRequest?.requestOperation() {
             hasProtection = operation == Numbering.Operation.unlockNumber.wireCode
         }
-        return NumberListing(
+        var listing = NumberListing(
             number: number,
             state: state,
             ocn: ocn,
@@ -125,10 +112,10 @@ extension ProtobufReader {
             tags: tags,
             reference: reference,
             customer: customer,
-            port: port,
-            certificate: certificate,
             hasProtection: hasProtection
         )
+        (listing.$port, listing.$certificate) = ($port, $certificate)
+        return listing
     }
 
     /// Reads a request's operation as a raw number, so that an unknown operation is not an error.

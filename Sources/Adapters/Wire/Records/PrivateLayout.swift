@@ -15,16 +15,11 @@ package struct PrivateLayout: Sendable {
         package var isPorts: Bool = false
         /// Whether the value is a person's, and so follows a number through a port. 0.6.0 can't read it sealed.
         package var isPersonal: Bool = false
-        package var index: IndexPart?
+        package var isIndexed: Bool = false
 
-        fileprivate static func personal(_ field: UInt32, index: IndexPart? = nil) -> Self {
-            Self(fields: field...field, isPersonal: true, index: index)
+        fileprivate static func personal(_ field: UInt32, isIndexed: Bool = false) -> Self {
+            Self(fields: field...field, isPersonal: true, isIndexed: isIndexed)
         }
-    }
-
-    /// Which of the index's two passes reads a value.
-    package enum IndexPart: Sendable {
-        case rows, words
     }
 
     private var slots: [Slot] = []
@@ -40,14 +35,15 @@ package struct PrivateLayout: Sendable {
     private static let code: Self = Self(slots: [.personal(2)])
     /// Both addresses, the claimed one with its code, and the former one.
     private static let contacts: Self = Self(
-        slots: [.personal(1, index: .rows), .personal(3), Slot(fields: 5...6, isPersonal: true), .personal(7)]
+        slots: [.personal(1, isIndexed: true), .personal(3), Slot(fields: 5...6, isPersonal: true), .personal(7)]
     )
     /// The postal code, the location, notes, tags, the password and the reference. Then the subscriber's code and
     /// contacts, the port's details, and custom values.
     private static let number: Self = Self(
         slots: [
-            .personal(15), .personal(16, index: .words), Slot(fields: 28...28), Slot(fields: 29...29, index: .words),
-            .personal(31), Slot(fields: 63...63, index: .rows),
+            .personal(15), .personal(16, isIndexed: true), Slot(fields: 28...28),
+            Slot(fields: 29...29, isIndexed: true),
+            .personal(31), Slot(fields: 63...63, isIndexed: true),
         ],
         messages: [
             (48, code), (51, contacts), (62, Self(messages: [(81, portDetails)])),
@@ -70,7 +66,7 @@ package struct PrivateLayout: Sendable {
         messages: [(11, portDetails)]
     )
     /// The name, the reference and the contact.
-    private static let customer: Self = Self(slots: [Slot(fields: 4...6, index: .rows)])
+    private static let customer: Self = Self(slots: [Slot(fields: 4...6, isIndexed: true)])
     /// The URL and both secrets.
     private static let hook: Self = Self(slots: [5, 8, 9].map { Slot(fields: $0...$0) })
     /// The client secret.

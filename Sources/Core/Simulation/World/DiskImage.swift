@@ -136,7 +136,7 @@ struct DiskImage {
             return nil
         case .accept(let key, let row, let replacing, let settledBase):
             return accept(keys.index(of: key), row, replacing: replacing, settledBase: settledBase)
-        case .chosen(let key, let row, _):
+        case .chosen(let key, let row):
             guard let index = position(of: row.feedSequence), registers[keys.index(of: key)] == row else {
                 return "the acceptance marked chosen is not the register's current one"
             }

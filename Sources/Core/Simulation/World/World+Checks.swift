@@ -140,10 +140,9 @@ extension World {
             let isMerged = row.accepted.ballot.epoch < nodes[node].writtenSeal
             violate(votes[node][key].wrote(row.accepted.ballot, isChosen: isChosen || isMerged), key, node)
             if let settledBase { checkPast(settledBase, key, node) }
-        case .chosen(let key, let row, let previous):
+        case .chosen(let key, let row):
             let key = keys.index(of: key)
             checkShown(row.accepted, key, node)
-            if let previous { checkPast(previous, key, node) }
         case .history(let key, let version):
             checkPast(version, keys.index(of: key), node)
         case .seal(let membership):

@@ -63,7 +63,11 @@ final class RouteResponder: HTTPResponder {
         var madeKey: Numbering.RequestID?
         do {
             // Until the reference tables are loaded, an existing OCN or API key could be wrongly reported as unknown.
-            guard route.endpoint.access == .ignored || records.tables.isLoaded else {
+            let tables: ReferenceData = records.tables
+            guard
+                tables.isLoaded || route.endpoint.access == .ignored
+                    || tables.isLoadedForCalls && route.endpoint.traits.contains(.routesCalls)
+            else {
                 throw configuration.notReady(records)
             }
             let authentication = try await authentication(request)

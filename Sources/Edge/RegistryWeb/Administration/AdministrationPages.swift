@@ -24,7 +24,7 @@ struct AdministrationPages: Sendable {
         let (shown, list) = table.page(of: found.acts, request)
         var model: Model = [
             "periods": Choices.model(Self.periods.map { ("\($0)", "Last \($0) days") }, chosen: "\(days)"),
-            "list": list, "isEmpty": found.acts.isEmpty, "isIndexing": found.isIndexing,
+            "list": list, "isEmpty": found.acts.isEmpty,
             "rows": shown.map { Self.row($0, request) },
         ]
         if let until { model["until"] = site.timeModel(until) }

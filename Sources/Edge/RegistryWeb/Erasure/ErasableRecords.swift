@@ -14,9 +14,7 @@ struct ErasableRecords {
     func model() async throws -> Model {
         let (caller, site) = (try request.person(), request.site)
         let (customers, isComplete) =
-            erasures.holds.isIndexing
-            ? ([], false)
-            : await erasures.removedCustomers(for: caller, limit: Self.limit + 1, budget: Self.budget).outcome
+            await erasures.removedCustomers(for: caller, limit: Self.limit + 1, budget: Self.budget).outcome
         let accounts = erasures.disabledAccounts(for: caller)
         func row(_ kind: String, _ type: String, _ name: String, _ record: String, _ time: Timestamp) -> Model {
             ["kind": kind, "type": type, "name": name, "record": record, "time": site.timeModel(time)]
@@ -43,11 +41,6 @@ struct ErasableRecords {
         ) { $0.reference == text || PickerText.isSame($0.name, text) }.outcome
         var explanation = Explanation.field("record", "")
         guard isComplete else {
-            if erasures.holds.isIndexing {
-                explanation.title = "This node is still indexing its removed customers after an upgrade."
-                explanation.detail = "Try again later, or at another node."
-                throw explanation
-            }
             explanation.title = "There are too many removed customers to search by name or reference."
             explanation.detail = "Enter the customer's ID."
             throw explanation

@@ -99,10 +99,7 @@ struct ErasurePages: Sendable {
         } else {
             model["long"] = try longErasures.progress(for: request.person()).map { try self.model(of: $0, request) }
             model["erasable"] = try await ErasableRecords(erasures: erasures, request: request).model()
-            model["isIndexing"] = erasures.holds.isIndexing
-            if !erasures.holds.isIndexing,
-                let held = try? await erasures.holds.list(caller: request.person()), !held.isEmpty
-            {
+            if let held = try? await erasures.holds.list(caller: request.person()), !held.isEmpty {
                 model["holds"] =
                     [
                         "size": CountWords.counted(held.count, "number"),

@@ -1,6 +1,5 @@
 import Dispatch
 import Paxos
-import Registry
 import Replication
 import Storage
 
@@ -70,6 +69,5 @@ package final class StoreFiller {
     package func end(knowing others: [StoreID]) {
         for other in others { writes.append(.cursor(other, position)) }
         flush()
-        store.addIndex([IndexBackfill.mark(through: position)])
     }
 }

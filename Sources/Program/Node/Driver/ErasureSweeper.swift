@@ -74,9 +74,9 @@ final class ErasureSweeper: Sendable {
     private var isStopped: Bool { state.withLock { $0.isStopped } }
 
     private func sweep() {
-        guard !isStopped, !store.isDiskNearlyFull else { return }
+        guard !isStopped, !store.isDiskNearlyFull, store.indexRebuildPercent == nil else { return }
         let jobs = rewriteHistories()
-        let isDue = state.withLock { $0.schedule.isDue(records: jobs.count, storeBytes: store.fileBytes, at: .now) }
+        let isDue = state.withLock { $0.schedule.isDue(records: jobs.count, at: .now) }
         guard isDue, !isStopped, !store.hasCheckpoint else { return }
         guard store.hasRoomToPurge else {
             logger.warning("erased data remains in this node's files until there is enough disk space to rewrite them")
@@ -84,23 +84,14 @@ final class ErasureSweeper: Sendable {
             return
         }
         let start = ContinuousClock.now
-        let keys = Set(jobs.map(\.key))
-        let hasIndexRows = keys.contains(where: RegistryIndex.hasPersonalRows)
-        // A node may have crashed before learning that a version was chosen. Such a node still has the index rows of
-        // that version.
-        for prefix in RegistryIndex.personalPrefixes where hasIndexRows {
-            store.removeStaleIndexRows(prefix: prefix) { row in
-                RegistryIndex.owner(ofPersonalRow: row).flatMap { keys.contains($0) ? $0 : nil }
-            }
-        }
-        guard store.purgeFiles(of: Array(keys), includingIndex: hasIndexRows) else { return }
+        guard store.purgeFiles(of: Array(Set(jobs.map(\.key)))) else { return }
         // A peer may have sent a version before the erasure, and this node may have stored it during the purge. In that
         // case, the record stays on the list of records to erase.
         let done = jobs.filter { !isStopped && !rewriteHistory(of: $0.key).isChanged }
         guard !done.isEmpty, store.markPurged(done.map { ($0.key, $0.version) }) else { return }
         store.forgetIndex(done.map(\.row))
         let duration = ContinuousClock.now - start
-        state.withLock { $0.schedule.notePurge(of: jobs.count, lasting: duration, at: .now) }
+        state.withLock { $0.schedule.notePurge(lasting: duration, at: .now) }
         logger.notice("erased data was purged from this node's files", metadata: ["record.count": "\(done.count)"])
     }
 
@@ -112,13 +103,8 @@ final class ErasureSweeper: Sendable {
             let rows = store.indexScan(prefix: RegistryIndex.erasures, after: last, limit: 256)
             var finished: [[UInt8]] = []
             for row in rows {
-                // Until this node knows that the version is chosen, the index row may belong to a proposal that will be
-                // rejected.
-                guard let (key, version) = RegistryIndex.erasure(of: row),
-                    store.chosenVersion(key)?.version?.number ?? 0 >= version
-                else { continue }
-                // Every later version of the record writes the same index row again, but that does not require another
-                // purge.
+                guard let (key, version) = RegistryIndex.erasure(of: row) else { continue }
+                // A crash or a rebuild brings the row back, but that does not require another purge.
                 if rewriteHistory(of: key).orderedIn == version, store.purgedVersion(of: key) != version {
                     jobs.append(Job(row: row, key: key, version: version))
                 } else {

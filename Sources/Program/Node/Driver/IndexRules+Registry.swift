@@ -5,14 +5,12 @@ extension IndexRules {
     /// Defines the index rows for each version of a registry record, and which registers keep their history.
     package static func registry(_ keyring: Keyring) -> IndexRules {
         IndexRules(
-            deferred: DeferredRows(prefix: WordIndex.prefix) { keyring.forEachWordRow(of: $0, $1, $2) },
+            version: keyring.indexVersion,
             lasting: { RegistryIndex.lastingRows(of: $0) },
+            outlivesErasure: { RegistryIndex.outlivesErasure($0) },
             keepsHistory: { RegistryIndex.keepsHistory(of: $0) },
-            { key, version in
-                var rows = keyring.indexRows(of: key, version)
-                if let row = RegistryIndex.erasureRow(of: key, version) { rows.append(row) }
-                return rows
-            }
+            notePrefixes: NotePrefix.allCases.map(\.bytes),
+            forEachRow: { keyring.forEachIndexRow(of: $0, $1, $2) }
         )
     }
 

@@ -1,6 +1,7 @@
 import Paxos
 import Registry
 import Replication
+import Storage
 
 /// The registry's interface to the node.
 extension ReplicaDriver: Registers {
@@ -34,12 +35,14 @@ extension ReplicaDriver: Registers {
         await onReaderQueue { search(StoreView(store: $0)) }
     }
 
-    package func addIndex(_ rows: [[UInt8]]) async {
-        await addStoreIndex(rows)
+    package var indexRebuildPercent: Int? { store.indexRebuildPercent }
+
+    package func replaceNotes(_ old: [[UInt8]], with new: [[UInt8]]) async {
+        await onReaderQueue { $0.replaceNotes(old, with: new) }
     }
 
     package func forgetIndex(_ rows: [[UInt8]]) async {
-        await forgetStoreIndex(rows)
+        await onReaderQueue { $0.forgetIndex(rows) }
     }
 
     package func changes(after position: UInt64, limit: Int) async -> FeedPage {

@@ -13,14 +13,6 @@ extension ReplicaDriver {
         store.chosenVersion(key)?.accepted
     }
 
-    func addStoreIndex(_ rows: [[UInt8]]) async {
-        await onReaderQueue { $0.addIndex(rows) }
-    }
-
-    func forgetStoreIndex(_ rows: [[UInt8]]) async {
-        await onReaderQueue { $0.forgetIndex(rows) }
-    }
-
     /// A page for an external consumer of the change feed, and the feed's last position.
     func feedPage(after position: UInt64, limit: Int) async -> (
         entries: [FeedEntry], next: UInt64, head: UInt64, isFull: Bool
@@ -40,10 +32,6 @@ extension ReplicaDriver {
         await onReaderQueue {
             $0.history(key, from: numbers.lowerBound, through: numbers.upperBound, limit: limit)
         }
-    }
-
-    package func canReadHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> Bool {
-        await onReaderQueue { $0.canReadHistory(key, numbers) }
     }
 
     func onReaderQueue<Result: Sendable>(_ read: @escaping @Sendable (Store) -> Result) async -> Result {

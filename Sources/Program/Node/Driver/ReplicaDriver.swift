@@ -391,7 +391,7 @@ package final class ReplicaDriver: Sendable {
     private func tellObservers(_ writes: [StoreWrite]) {
         let observers = observers.withLock { $0 }
         let observed = observers.reduce(KindSet([])) { $0.union($1.kinds) }
-        for case .chosen(let key, let row, _) in writes where observed.contains(key) {
+        for case .chosen(let key, let row) in writes where observed.contains(key) {
             for observer in observers where observer.kinds.contains(key) { observer.handler(key, row.accepted) }
         }
     }

@@ -22,10 +22,8 @@ struct StoreView: LocalView {
         store.skim(KeyRange(prefix: prefix).after(after), limit: limit, body)
     }
 
-    func keys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool, from cursor: [UInt8], limit: Int)
-        -> (keys: [RegisterKey], next: [UInt8]?)
-    {
-        store.keys(withContent: isWanted, from: cursor, limit: limit)
+    func notes(prefix: [UInt8], from first: [UInt8], limit: Int) -> [[UInt8]] {
+        store.notes(prefix: prefix, from: first, limit: limit)
     }
 
     func acceptances(after position: UInt64, limit: Int)

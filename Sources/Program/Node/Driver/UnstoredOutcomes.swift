@@ -35,7 +35,7 @@ struct UnstoredOutcomes {
     /// Returns the highest log position of the versions that this node proposed and that are now chosen.
     private func lastOwnChoice(in writes: [StoreWrite]) -> UInt64? {
         var last: UInt64?
-        for case .chosen(_, let row, _) in writes where row.accepted.ballot.node == node.rawValue {
+        for case .chosen(_, let row) in writes where row.accepted.ballot.node == node.rawValue {
             last = max(last ?? 0, row.feedSequence)
         }
         return last
@@ -50,7 +50,7 @@ extension Effects {
         for ending in endings {
             guard case .chosen(let accepted) = ending.outcome else { continue }
             rest = rest.drop { write in
-                guard case .chosen(_, let row, _) = write else { return true }
+                guard case .chosen(_, let row) = write else { return true }
                 return row.accepted.version.hash != accepted.version.hash
             }
             if rest.isEmpty { return true }

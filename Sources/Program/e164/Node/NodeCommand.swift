@@ -16,9 +16,13 @@ struct NodeCommand: AsyncParsableCommand {
             With --check, the command validates a configuration and the files that it refers to, without starting the \
             node. The exit status is 0 if the configuration and its files are valid, and 1 otherwise.
 
+            With --downgrade, the command rewrites a stopped node's store so that the previous release can open it. \
+            Starting this release again undoes that.
+
             Examples:
               e164 node --config node-1/node.yaml
               e164 node --check node-1/node.yaml
+              e164 node --downgrade node-1/node.yaml
             """
     )
 
@@ -28,6 +32,9 @@ struct NodeCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Validate this configuration file without starting the node.", valueName: "file"))
     var check: String?
 
+    @Option(help: ArgumentHelp("Prepare the store of this configuration for the previous release.", valueName: "file"))
+    var downgrade: String?
+
     @Option(help: "The log format: text or json. [default: from the configuration]")
     var logFormat: LogFormat?
 
@@ -36,8 +43,10 @@ struct NodeCommand: AsyncParsableCommand {
     var demoPersonas: String?
 
     func validate() throws {
-        guard (config == nil) != (check == nil) else {
-            throw ValidationError("Specify either --config to run a node or --check to validate its configuration.")
+        guard [config, check, downgrade].count(where: { $0 != nil }) == 1 else {
+            throw ValidationError(
+                "Specify --config to run a node, --check to validate its configuration, or --downgrade to convert its store."
+            )
         }
     }
 
@@ -50,6 +59,7 @@ struct NodeCommand: AsyncParsableCommand {
                 throw ExitStatus.refused.error("\(error)")
             }
         }
+        if let downgrade { return try Self.downgrade(downgrade) }
         guard let config else { return }
         do {
             try await NodeService.run(configuration: config, logFormat: logFormat, personas: demoPersonas)
@@ -59,5 +69,19 @@ struct NodeCommand: AsyncParsableCommand {
             // Print startup errors directly, so that the usage text isn't appended.
             throw ExitStatus.unavailable.error("\(error)")
         }
+    }
+
+    private static func downgrade(_ configuration: String) throws {
+        var nextReport: ContinuousClock.Instant = .now + .seconds(5)
+        do {
+            try NodeService.downgrade(configuration: configuration) { rows in
+                guard nextReport <= .now else { return }
+                nextReport = .now + .seconds(5)
+                Terminal.say("\(rows) index rows written so far.")
+            }
+        } catch {
+            throw ExitStatus.refused.error("\(error)")
+        }
+        Terminal.say("The store is ready for the previous release. Install that before you start the node.")
     }
 }

@@ -71,7 +71,6 @@ extension Estate {
             parts.append(key.bytes)
             for version in versions {
                 parts += [keyring.opened(key, version).content] + keyring.indexRows(of: key, version)
-                keyring.forEachWordRow(of: key, version) { parts.append($0) }
             }
         }
         parts += await company.registers.scanIndex(prefix: [], after: nil, limit: .max)

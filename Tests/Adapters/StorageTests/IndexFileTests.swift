@@ -1,0 +1,104 @@
+import Paxos
+import Replication
+import Storage
+import Testing
+
+@Suite("The index's files")
+struct IndexFileTests {
+    private let directory: TemporaryDirectory
+    private let count: UInt64 = 20_000
+    private let options = StoreOptions(indexBatch: 1_000, indexFileBytes: 2_000)
+
+    /// Stores numbers that all have the same word.
+    init() throws {
+        directory = try TemporaryDirectory()
+        let driver = try StoreDriver(in: directory, options: options, rules: .listingContent)
+        for first in stride(from: 1, through: count, by: 500) {
+            driver.write(
+                (first..<first + 500).flatMap { chosenAtOnce(key($0), row($0)) } + [.settledThrough(first + 499)]
+            )
+            #expect(driver.store.indexScan(prefix: Array("wWORD.\(key(first))".utf8), limit: 9).count == 1)
+        }
+        driver.close()
+    }
+
+    private func key(_ place: UInt64) -> RegisterKey { RegisterKey("n\(12_120_000_000 + 37 * place)") }
+
+    private func row(_ place: UInt64) -> StoredRegister {
+        sampleRow(sampleVersion(1, content: Array("WORD".utf8)), at: place)
+    }
+
+    /// The sizes of the table files, by name.
+    private func files(_ store: Store) throws -> [String: Int] {
+        var sizes: [String: Int] = [:]
+        for file in store.tableFiles {
+            // A merge may have replaced the file.
+            guard let bytes = try? TemporaryDirectory.bytes(of: file), bytes.contains(Array("wWORD.n".utf8)) else {
+                continue
+            }
+            sizes[file] = bytes.count
+        }
+        return sizes
+    }
+
+    private func wait(until isDone: () throws -> Bool) async throws {
+        let deadline = ContinuousClock.now + .seconds(60)
+        while try !isDone() {
+            try #require(ContinuousClock.now < deadline)
+            try await Task.sleep(for: .milliseconds(10))
+        }
+    }
+
+    @Test("A number takes about two bytes in its term's list")
+    func size() throws {
+        let driver = try StoreDriver(
+            in: directory,
+            rules: IndexRules(version: "other", forEachRow: IndexRules.addWordRow)
+        )
+        #expect(
+            driver.store.indexScan(prefix: [], limit: .max).count == count && driver.store.indexRebuildPercent == nil
+        )
+        let sizes = try files(driver.store)
+        #expect(sizes.count == 1 && sizes.values.reduce(0, +) < 3 * count)
+    }
+
+    @Test("An erasure rewrites only the files that have its rows")
+    func erasure() async throws {
+        let driver = try StoreDriver(in: directory, options: options, rules: .listingContent)
+        let (store, first) = (driver.store, row(7).accepted.version)
+        try await wait { store.indexBacklog == 0 }
+        let before = Set(try files(store).keys)
+        let second = sampleRow(sampleVersion(2, after: first, content: []), at: count + 1)
+        driver.write(.accept(key(7), second, replacing: 7, settledBase: first), .chosen(key(7), second))
+        #expect(
+            store.rewriteHistory(of: key(7), through: 1) { Version(number: 1, base: .none, content: [], hash: $0.hash) }
+        )
+        #expect(store.purgeFiles(of: [key(7)]))
+        let replaced = before.subtracting(try files(store).keys)
+        #expect(before.count > 10 && (1...2).contains(replaced.count))
+        #expect(store.indexScan(prefix: Array("wWORD".utf8), limit: .max).count == count - 1)
+    }
+
+    @Test("A walk that passes many deleted rows has them removed")
+    func cleaning() async throws {
+        let driver = try StoreDriver(in: directory, options: options, rules: .listingContent)
+        let store = driver.store
+        try await wait { store.indexBacklog == 0 }
+        let (before, rows) = (try files(store).count, store.indexScan(prefix: [], limit: 5_001))
+        store.forgetIndex(rows.dropLast())
+        #expect(store.indexScan(prefix: [], limit: 1) == [rows[5_000]])
+        try await wait { try store.indexBacklog == 0 && files(store).count < before }
+        #expect(store.indexScan(prefix: [], limit: .max).count == count - 5_000)
+    }
+
+    @Test("A rebuild waits for room on the disk, and the store takes writes meanwhile")
+    func fullDisk() throws {
+        let rules = IndexRules(version: "other", forEachRow: IndexRules.addWordRow)
+        let full = try StoreDriver(in: directory, options: StoreOptions(diskReserveBytes: 1 << 60), rules: rules)
+        full.write(chosenAtOnce(key(count + 1), row(count + 1)) + [.settledThrough(count + 1)])
+        #expect(full.store.indexRebuildPercent != nil && full.store.indexBacklog > 0)
+        full.close()
+        let driver = try StoreDriver(in: directory, rules: rules)
+        #expect(driver.store.indexScan(prefix: [], limit: .max).count == count + 1)
+    }
+}
