@@ -37,7 +37,7 @@ package enum StoreBound {
         let store = try Store.open(
             at: configuration.resolve(configuration.data, beside: path),
             expecting: (configuration.cluster, configuration.nodeID),
-            indexRules: .registry
+            indexRules: .registry(.empty)
         )
         defer { store.close() }
         _ = store.recover()

@@ -68,7 +68,8 @@ struct SampleStore: Sendable {
         let store = try Store.open(
             at: configuration.resolve(configuration.data, beside: path),
             expecting: (configuration.cluster, configuration.nodeID),
-            indexRules: .registry
+            // With other keys than its own, the node would rebuild the index.
+            indexRules: .registry(try CompanyKeyFile(beside: path).read())
         )
         guard store.recover().feedSequence == 0 else {
             throw ConfigurationError("\(store.path) already has records; use a new cluster")

@@ -13,7 +13,4 @@ extension IndexRules {
             forEachRow: { keyring.forEachIndexRow(of: $0, $1, $2) }
         )
     }
-
-    /// The rules without any company's key.
-    package static let registry: IndexRules = registry(.empty)
 }
