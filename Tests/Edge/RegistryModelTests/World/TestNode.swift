@@ -140,7 +140,8 @@ final class TestNode {
             }
         }
         let index = await registers.scanIndex(prefix: [], after: nil, limit: 1_000_000)
-        return stored + index.map { StoredRow(key: "the index", bytes: $0) }
+        // The row of a pending erasure has only its record's key.
+        return stored + index.map { StoredRow(key: RegistryIndex.erasure(of: $0)?.key.text ?? "the index", bytes: $0) }
     }
 }
 
