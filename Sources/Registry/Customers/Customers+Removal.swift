@@ -27,6 +27,10 @@ extension Customers {
             if !records.isDryRun {
                 await records.inFlight.drained()
                 if records.voters.count > 1 { try await Task.sleep(for: records.limits.gossipDelay) }
+                // The index lacks a number that this node has voted for, until it knows the outcome.
+                guard await records.registers.fence(through: 0, timeout: records.limits.commandTimeout) else {
+                    throw RequestFailure.unknown
+                }
             }
             refusal = try await confirm(removed.record, by: request.caller)
         } catch {
@@ -108,7 +112,7 @@ extension Customers {
 
     private func obstacle(toRemoving id: CustomerID) async throws(RequestFailure) -> Refusal? {
         for await rows in records.registers.scan(index: RegistryIndex.numbers(of: id, digits: "")).whole {
-            // A row appears when this node votes for a change, which is before the local replica shows it.
+            // Another node may just have taken a number away from the customer.
             let keys = rows.compactMap(RegistryIndex.read).map { RegisterKeys.key($0.number) }
             // The first number nearly always decides.
             for part in [keys.prefix(1), keys.dropFirst()] {

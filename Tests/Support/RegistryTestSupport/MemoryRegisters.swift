@@ -32,6 +32,8 @@ package final class MemoryRegisters: Registers {
         var behind: [NodeID: MemoryStore] = [:]
         /// The nodes among them that lack only the notifications.
         var unnotified: Set<NodeID> = []
+        /// The nodes among them that have voted for what they lack.
+        var unsettled: Set<NodeID> = []
         /// How far the feed is served, and what it contains of other stores' feeds.
         var settledThrough = UInt64.max
         var contained: [StoreID: UInt64] = [:]
@@ -181,6 +183,12 @@ package final class MemoryRegisters: Registers {
             $0.behind[node] = earlier ?? $0.store
             $0.unnotified.remove(node)
         }
+    }
+
+    /// From now on this node votes, but learns the outcomes only when it is fenced.
+    package func missAnnouncements() {
+        fallBehind()
+        state.withLock { _ = $0.unsettled.insert(node) }
     }
 
     /// Makes this node the only voter, so that it serves routes without having heard from a peer.
@@ -398,7 +406,8 @@ package final class MemoryRegisters: Registers {
 
     /// Nothing is ever in flight here.
     package func fence(through round: UInt64, timeout: Duration) async -> Bool {
-        state.withLock { $0.isQuorumReachable }
+        if state.withLock({ $0.unsettled.remove(node) }) != nil { catchUp() }
+        return state.withLock { $0.isQuorumReachable }
     }
 
     /// A node that is behind stays so.
