@@ -79,6 +79,44 @@ struct IndexFileTests {
         #expect(store.indexScan(prefix: Array("wWORD".utf8), limit: .max).count == count - 1)
     }
 
+    /// Replaces a chosen version with another of the same number, as only a lost vote can.
+    private func fork(_ driver: StoreDriver) -> Version {
+        let (own, other) = (row(7).accepted.version, sampleVersion(1, mark: 9, content: Array("FORK".utf8)))
+        let row = sampleRow(other, round: 9, at: count + 1)
+        driver.write(
+            .displaced(key(7), own),
+            .history(key(7), own),
+            .accept(key(7), row, replacing: 7, settledBase: nil),
+            .chosen(key(7), row),
+            .settledThrough(count + 1)
+        )
+        return other
+    }
+
+    @Test("A crash after a fork leaves no row of the displaced version")
+    func crashAfterFork() throws {
+        let driver = try StoreDriver(in: directory, options: options, rules: .listingContent)
+        _ = fork(driver)
+        // Like a crash, a copy lacks whatever is only in memory.
+        let other = try TemporaryDirectory()
+        let twin = try StoreDriver(in: other, options: options, rules: .listingContent)
+        try driver.store.copy(into: twin.store)
+        twin.close()
+        let restarted = try StoreDriver(in: other, options: options, rules: .listingContent)
+        let rows = ["WORD", "FORK"].map { restarted.store.indexScan(prefix: Array("w\($0).\(key(7))".utf8), limit: 9) }
+        #expect(rows.map(\.count) == [0, 1])
+    }
+
+    @Test("A purge removes the lasting rows of a branch that was left")
+    func leftBranch() throws {
+        let rules = IndexRules(version: "content", lasting: { $0 }, forEachRow: IndexRules.addWordRow)
+        let driver = try StoreDriver(in: directory, options: options, rules: rules)
+        driver.write(.leaveBranch(key(7), displaced: row(7).accepted.version, history: [fork(driver)]))
+        #expect(driver.store.purgeFiles(of: []))
+        let rows = ["WORD", "FORK"].map { driver.store.indexScan(prefix: Array("w\($0).\(key(7))".utf8), limit: 9) }
+        #expect(rows.map(\.count) == [0, 1])
+    }
+
     @Test("A walk that passes many deleted rows has them removed")
     func cleaning() async throws {
         let driver = try StoreDriver(in: directory, options: options, rules: .listingContent)

@@ -43,7 +43,7 @@ final class IndexRebuild: @unchecked Sendable {
             let key: RegisterKey = try Store.registerKey(registers.key)
             let row = try RegisterRow(registers.value)
             if let shown = pending[row.feedSequence].map(\.shown) ?? row.version {
-                try index.rules.replay(upTo: shown, of: key, from: history, in: &changes)
+                try index.rules.replay(key, before: shown.number, then: shown, from: history, in: &changes)
             }
             registers.next()
             done += 1
@@ -76,16 +76,17 @@ final class IndexRebuild: @unchecked Sendable {
 }
 
 extension IndexRules {
-    /// Adds the changes of a register's whole history. They correct the index whichever of its versions that has.
+    /// Adds the changes of a register's history, which correct the index whichever of those versions it has.
     func replay(
-        upTo shown: Version,
-        of key: RegisterKey,
+        _ key: RegisterKey,
+        before number: UInt64,
+        then shown: Version,
         from history: borrowing RowIterator,
         in changes: inout IndexChanges
     ) throws {
         var old: Version?
-        if shown.number > 1, keepsHistory(key) {
-            let end: [UInt8] = HistoryRow.key(key, shown.number)
+        if number > 1, keepsHistory(key) {
+            let end: [UInt8] = HistoryRow.key(key, number)
             history.seek(HistoryRow.key(key, 1))
             while history.isValid, history.key.precedes(end) {
                 let version: Version = try HistoryRow.decode(history.value, number: HistoryRow.number(history.key))

@@ -12,7 +12,7 @@ public struct IndexRules: Sendable {
     /// rows to remove.
     let forEachRow: @Sendable (RegisterKey, Version, (UnsafeRawBufferPointer) -> Void) -> Void
     /// Returns the rows that remain until `Store.forgetIndex` deletes them. It gets the rows that a version has and the
-    /// next one lacks, or all rows of a version that this node had missed.
+    /// next one lacks, or all rows of a version that is added to the history in another way.
     let lasting: @Sendable ([[UInt8]]) -> [[UInt8]]
     /// Whether a row stays although an erasure has removed what it was derived from.
     let outlivesErasure: @Sendable ([UInt8]) -> Bool

@@ -80,7 +80,8 @@ extension Store {
     private func replay(_ keys: [RegisterKey], from history: borrowing RowIterator) throws {
         var changes = IndexChanges()
         for case (let key, let shown?) in zip(keys, chosenVersions(keys).map { $0?.version }) {
-            try rules.replay(upTo: shown, of: key, from: history, in: &changes)
+            // After a fork, the index can have a version that isn't below the current one.
+            try rules.replay(key, before: .max, then: shown, from: history, in: &changes)
         }
         index.add(changes.takeRun(), changes: keys.count)
     }

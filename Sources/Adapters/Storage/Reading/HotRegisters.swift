@@ -48,7 +48,9 @@ final class HotRegisters: Sendable {
         guard !changed.isEmpty else { return }
         state.withLock { state in
             state.edition += 1
-            for key in changed where state.views.removeValue(forKey: key) == nil {
+            // Readers on both sides of the write can have left a register in both tables.
+            for key in changed {
+                state.views[key] = nil
                 if let place = key.place { state.absent[place.range.prefix] = nil }
             }
         }

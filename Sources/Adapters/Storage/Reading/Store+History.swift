@@ -15,14 +15,7 @@ extension Store {
             // Read the current version first. If a write moves that version into the history in the meantime, the
             // history scan still finds it.
             let latest = try chosenVersion(key, database)?.version
-            var versions: [Version] = []
-            let end = HistoryRow.key(key, last) + [0]
-            let rows = RowIterator(database, .history, from: HistoryRow.key(key, first), to: end)
-            while versions.count < limit, rows.isValid {
-                versions.append(try HistoryRow.decode(rows.value, number: try HistoryRow.number(rows.key)))
-                rows.next()
-            }
-            try rows.check()
+            var versions: [Version] = try database.history(key, first...last, limit: limit)
             if let latest, (first...last).contains(latest.number), versions.count < limit,
                 latest.number > versions.last?.number ?? 0
             {
@@ -30,5 +23,20 @@ extension Store {
             }
             return versions
         }
+    }
+}
+
+extension OpenDatabase {
+    /// Returns the rows of `history`, which lacks a register's current version.
+    func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>, limit: Int) throws -> [Version] {
+        var versions: [Version] = []
+        let (first, last) = (HistoryRow.key(key, numbers.lowerBound), HistoryRow.key(key, numbers.upperBound))
+        let rows = RowIterator(self, .history, from: first, to: last + [0])
+        while versions.count < limit, rows.isValid {
+            versions.append(try HistoryRow.decode(rows.value, number: try HistoryRow.number(rows.key)))
+            rows.next()
+        }
+        try rows.check()
+        return versions
     }
 }

@@ -11,6 +11,7 @@ struct BatchBuilder {
     // Buffers that are reused for each row.
     private var key: [UInt8] = []
     private var value: [UInt8] = []
+    private var leftBranches: [(key: RegisterKey, displaced: Version)] = []
 
     /// Whether the batch has to be synced.
     private(set) var mustSync = false
@@ -40,6 +41,17 @@ struct BatchBuilder {
         registers.sort { $0.key < $1.key }
         for (key, place) in registers {
             if case .accept(_, let row, _, _) = writes[place] { putRegister(key, row, to: batch) }
+        }
+    }
+
+    /// Lists the index rows of the branches that the batch leaves for the next purge, because no erasure could find them
+    /// afterward. The empty row stands for those of versions that the other branch has overwritten.
+    func listRowsOfLeftBranches(in database: OpenDatabase, to batch: borrowing WriteBatch) throws {
+        for (key, displaced) in leftBranches {
+            let versions: [Version] = try database.history(key, 1...UInt64.max, limit: .max) + [displaced]
+            for row in [[]] + versions.flatMap({ rules.rows(key, $0) }) {
+                batch.put(.meta, MetaKey.erasedRow(row, of: key), [])
+            }
         }
     }
 
@@ -86,8 +98,7 @@ struct BatchBuilder {
         case .leaveBranch(let key, let displaced, let history):
             batch.delete(.meta, DisplacedRow.key(key, displaced))
             batch.delete(.history, from: HistoryRow.key(key, 0), to: HistoryRow.key(key, .max))
-            // Nothing says any longer which index rows that branch had.
-            batch.put(.meta, MetaKey.erasedRow([], of: key), [])
+            leftBranches.append((key, displaced))
             for version in history { add(.history(key, version), at: place, to: batch) }
         case .mark(let store, let mark):
             batch.put(.meta, MetaKey.mark(store), MetaKey.row([mark]))

@@ -169,14 +169,16 @@ final class StorageQueue: Sendable {
         var builder = BatchBuilder(rules: index.rules, after: applied.lastPosition)
         builder.add(writes, to: batch)
         if builder.mustSync { batch.put(.meta, MetaKey.commitSequence, [UInt8](ordered: sequence)) }
-        do throws(DatabaseError) {
+        do {
+            try builder.listRowsOfLeftBranches(in: database, to: batch)
             if !batch.isEmpty { try database.write(batch, synced: builder.mustSync) }
         } catch {
             // Never retry a failed write (safety rule 22).
-            fail(.write(error.text))
+            fail(.write((error as? DatabaseError)?.text ?? "a history row is malformed"))
         }
-        index.follow(.stored(writes), changes: builder.versions)
+        // A reader that finds a new index row must also see its version.
         hot.note(writes)
+        index.follow(.stored(writes), changes: builder.versions)
         // The order matters: a reader that no longer finds a position in the overlay rechecks the settled position.
         tail.note(writes)
         applied.raise(settledThrough: builder.settledThrough, last: builder.lastPosition)
