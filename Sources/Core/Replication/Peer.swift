@@ -9,6 +9,8 @@ public struct Peer: Hashable, Sendable {
     public internal(set) var lastHeard: Moment?
     /// Whether the peer can store changes, according to its latest heartbeat.
     public internal(set) var canStore = true
+    /// Whether the peer is rebuilding its index, according to its latest heartbeat. No quorum depends on it.
+    public internal(set) var isIndexing: Bool = false
     /// Whether the peer has lost data and no longer votes, according to its latest heartbeat. No quorum depends
     /// on it.
     public internal(set) var isQuarantined = false

@@ -99,6 +99,8 @@ public struct Heartbeat: Hashable, Sendable {
     public var clock: UInt64?
     /// Whether the sender can write changes to its disk.
     public let canStore: Bool
+    /// Whether the sender is rebuilding its index, and so does no background work.
+    public var isIndexing: Bool = false
 
     public init(
         store: StoreID,

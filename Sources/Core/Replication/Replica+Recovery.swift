@@ -82,6 +82,7 @@ extension Replica {
             )
             heartbeat.witnessRun = heartbeat.witness.flatMap { past.run(reaching: $0) }
             heartbeat.mark = stores[node].flatMap { marks[$0] }
+            heartbeat.isIndexing = isIndexing
             send(.heartbeat(heartbeat), to: node)
             // The peer reads only the times, and on a slow link the other bytes count.
             (heartbeat.seen, heartbeat.mark, heartbeat.witnessRun, heartbeat.clock) = ([:], nil, nil, nil)
@@ -117,7 +118,7 @@ extension Replica {
         if peer.lag == 0 { peer.caughtUpAt = now }
         peer.lastSentAt = heartbeat.sentAt
         peer.lastHeard = now
-        peer.canStore = heartbeat.canStore
+        (peer.canStore, peer.isIndexing) = (heartbeat.canStore, heartbeat.isIndexing)
         let hasLostData = heartbeat.witness == nil && !peer.isQuarantined
         peer.isQuarantined = heartbeat.witness == nil
         // Reply to a restarted peer right away. The peer cannot vote until the other nodes tell it how far its store

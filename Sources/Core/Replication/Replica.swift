@@ -109,6 +109,7 @@ public struct Replica: ~Copyable {
     var stores: [NodeID: StoreID] = [:]
     /// The nodes with a working outgoing connection, whether or not they are cluster members.
     var linked = NodeSet()
+    var isIndexing: Bool = false
     /// The node IDs in `peers`, stored as a bitmap because the sender of every message is checked against this set.
     var known = NodeSet()
     let recoveredCursors: [StoreID: UInt64]
@@ -252,6 +253,8 @@ public struct Replica: ~Copyable {
             peers[node]?.isLinked = false
         case .clock(let reading):
             readClock(reading)
+        case .indexing(let isIndexing):
+            self.isIndexing = isIndexing
         case .readLogs:
             for node in others { peers[node]?.lastPull = nil }
             pullFeeds()

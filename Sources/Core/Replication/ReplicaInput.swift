@@ -35,6 +35,8 @@ public enum ReplicaInput: Sendable {
     case linkDown(NodeID)
     /// The node's wall clock, in microseconds since 1970. The driver sends this input before each tick.
     case clock(UInt64)
+    /// Whether the store is rebuilding its index. The replica only tells its peers.
+    case indexing(Bool)
     /// A `ReadBarrier` is waiting, so read the peers' logs without the usual pause.
     case readLogs
     /// Fires due timers and runs periodic work. The driver sends this input every few milliseconds.

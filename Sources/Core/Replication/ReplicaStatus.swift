@@ -43,14 +43,16 @@ public struct ReplicaStatus: Hashable, Sendable {
     /// The other nodes of the latest membership. Unlike `peers`, this leaves out removed nodes.
     public var memberPeers: [NodeID: Peer] { peers.filter { latest.member($0.key) != nil } }
 
-    /// The reachable peers that can write, and so can do their share of the background work.
-    package var workingPeers: [NodeID] {
+    /// The reachable peers that can do their share of the background work.
+    package var workingPeers: [NodeID] { writingPeers.filter { peers[$0]?.isIndexing == false } }
+
+    private var writingPeers: [NodeID] {
         reachablePeers.filter { peers[$0].map { $0.canStore && !$0.isQuarantined } ?? false }
     }
 
     /// The round trip to the farthest voter that this node needs for a majority, or 0 if it needs none or has none.
     package var majorityRoundTripMicroseconds: UInt64 {
-        let times: [UInt64] = workingPeers.filter { membership.quorum.isVoter($0) }.compactMap {
+        let times: [UInt64] = writingPeers.filter { membership.quorum.isVoter($0) }.compactMap {
             peers[$0]?.roundTripMicroseconds
         }
         return times.count < quorumSize - 1 ? 0 : times.sorted().prefix(quorumSize - 1).last ?? 0

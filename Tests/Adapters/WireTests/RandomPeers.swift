@@ -160,6 +160,7 @@ struct Maker {
             )
             heartbeat.witnessRun = optional { $0.anyNumber() }
             heartbeat.mark = optional { StoreMark(run: $0.anyNumber(), witness: $0.witness()) }
+            heartbeat.isIndexing = chance()
             return .heartbeat(heartbeat)
         }
     }

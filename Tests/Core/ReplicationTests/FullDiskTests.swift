@@ -95,6 +95,17 @@ struct FullDiskTests {
         #expect(node.endings.map(\.outcome) == [])
     }
 
+    @Test("A node that rebuilds its index says so, and its peers leave it no work but count its vote")
+    func indexing() throws {
+        var node = TestReplica(voters: 3)
+        node.step(.indexing(true))
+        node.wait(milliseconds: 300)
+        #expect(node.lastHeartbeat(to: NodeID(2))?.isIndexing == true)
+        node.heartbeat(from: NodeID(2), settledThrough: 0, answeredRun: node.run, isIndexing: true)
+        node.heartbeat(from: NodeID(3), settledThrough: 0, answeredRun: node.run)
+        #expect(node.status.workingPeers == [NodeID(3)] && node.status.storingVoters == 3)
+    }
+
     @Test("Reports a hung disk to its peers until the disk responds")
     func silentDisk() {
         var node = TestReplica(voters: 3)

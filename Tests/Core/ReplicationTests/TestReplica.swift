@@ -148,9 +148,10 @@ struct TestReplica {
         seen: [StoreID: StoreWitness] = [:],
         isQuarantined: Bool = false,
         answeredRun: UInt64?,
-        canStore: Bool = true
+        canStore: Bool = true,
+        isIndexing: Bool = false
     ) {
-        let heartbeat = Heartbeat(
+        var heartbeat = Heartbeat(
             store: StoreID(UInt64(node.rawValue)),
             round: 0,
             settledThrough: settledThrough,
@@ -163,6 +164,7 @@ struct TestReplica {
             epoch: 1,
             canStore: canStore
         )
+        heartbeat.isIndexing = isIndexing
         step(.received(.heartbeat(heartbeat), from: node))
     }
 

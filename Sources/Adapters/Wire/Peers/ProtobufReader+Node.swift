@@ -74,6 +74,7 @@ extension ProtobufReader {
         var cannotStore = false
         var witnessRun: UInt64?
         var mark: StoreMark?
+        var isIndexing: Bool = false
         while let tag = try tag() {
             switch tag {
             case .fixed64(1): store = try fixed64()
@@ -94,6 +95,7 @@ extension ProtobufReader {
                 seen[StoreID(one.id)] = one.witness
                 guard seen.count <= PeerBatchCodec.seenLimit else { throw .invalid("seen") }
             case .varint(20): cannotStore = try flag()
+            case .varint(21): isIndexing = try flag()
             case .varint(80): epoch = try self.epoch()
             case .varint(81): clock = try varint()
             case .bytes(82):
@@ -120,7 +122,7 @@ extension ProtobufReader {
             clock: clock,
             canStore: !cannotStore
         )
-        (heartbeat.witnessRun, heartbeat.mark) = (witnessRun, mark)
+        (heartbeat.witnessRun, heartbeat.mark, heartbeat.isIndexing) = (witnessRun, mark, isIndexing)
         return heartbeat
     }
 

@@ -187,6 +187,7 @@ extension ProtobufWriter {
             }
         }
         flag(20, !heartbeat.canStore)
+        flag(21, heartbeat.isIndexing)
         varint(80, UInt64(heartbeat.epoch))
         if let clock = heartbeat.clock { presentVarint(81, clock) }
         if let run = heartbeat.witnessRun { message(82) { $0.fixed64(1, run) } }

@@ -79,7 +79,7 @@ struct RogueProposer {
         case .tick:
             tick(now)
         case .read, .batch, .fence, .learned, .strayed, .durable, .linkUp, .linkDown, .clock, .readLogs, .scanned,
-            .stop, .resume:
+            .indexing, .stop, .resume:
             break
         }
         return false

@@ -330,6 +330,7 @@ package final class ReplicaDriver: Sendable {
             handedOverEpoch = status.epoch
             onMembership(status.membership, true)
         }
+        replica.step(.indexing(store.indexRebuildPercent != nil), now: MonotonicClock.now)
         let isFull = store.isDiskNearlyFull
         guard isFull != self.isFull else { return }
         self.isFull = isFull

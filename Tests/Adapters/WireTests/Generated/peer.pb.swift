@@ -1013,6 +1013,12 @@ nonisolated struct WireHeartbeat: @unchecked Sendable {
     set {_uniqueStorage()._cannotStore = newValue}
   }
 
+  /// The sender is rebuilding its index: it votes, but does no background work.
+  var isIndexing: Bool {
+    get {_storage._isIndexing}
+    set {_uniqueStorage()._isIndexing = newValue}
+  }
+
   /// The latest epoch whose membership the sender knows to be chosen.
   var epoch: UInt32 {
     get {_storage._epoch}
@@ -2860,7 +2866,7 @@ nonisolated extension WireHistory: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension WireHeartbeat: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Heartbeat"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}store\0\u{1}round\0\u{3}settled_through\0\u{3}sent_at\0\u{1}echo\0\u{1}run\0\u{3}answered_run\0\u{1}witness\0\u{1}seen\0\u{4}\u{b}cannot_store\0\u{2}<epoch\0\u{1}clock\0\u{3}witness_run\0\u{1}mark\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}store\0\u{1}round\0\u{3}settled_through\0\u{3}sent_at\0\u{1}echo\0\u{1}run\0\u{3}answered_run\0\u{1}witness\0\u{1}seen\0\u{4}\u{b}cannot_store\0\u{3}is_indexing\0\u{2};epoch\0\u{1}clock\0\u{3}witness_run\0\u{1}mark\0")
 
   fileprivate class _StorageClass {
     var _store: UInt64 = 0
@@ -2873,6 +2879,7 @@ nonisolated extension WireHeartbeat: SwiftProtobuf.Message, SwiftProtobuf._Messa
     var _witness: WireStoreWitness? = nil
     var _seen: [WireSeenStore] = []
     var _cannotStore: Bool = false
+    var _isIndexing: Bool = false
     var _epoch: UInt32 = 0
     var _clock: UInt64? = nil
     var _witnessRun: WireRun? = nil
@@ -2897,6 +2904,7 @@ nonisolated extension WireHeartbeat: SwiftProtobuf.Message, SwiftProtobuf._Messa
       _witness = source._witness
       _seen = source._seen
       _cannotStore = source._cannotStore
+      _isIndexing = source._isIndexing
       _epoch = source._epoch
       _clock = source._clock
       _witnessRun = source._witnessRun
@@ -2929,6 +2937,7 @@ nonisolated extension WireHeartbeat: SwiftProtobuf.Message, SwiftProtobuf._Messa
         case 8: try { try decoder.decodeSingularMessageField(value: &_storage._witness) }()
         case 9: try { try decoder.decodeRepeatedMessageField(value: &_storage._seen) }()
         case 20: try { try decoder.decodeSingularBoolField(value: &_storage._cannotStore) }()
+        case 21: try { try decoder.decodeSingularBoolField(value: &_storage._isIndexing) }()
         case 80: try { try decoder.decodeSingularUInt32Field(value: &_storage._epoch) }()
         case 81: try { try decoder.decodeSingularUInt64Field(value: &_storage._clock) }()
         case 82: try { try decoder.decodeSingularMessageField(value: &_storage._witnessRun) }()
@@ -2975,6 +2984,9 @@ nonisolated extension WireHeartbeat: SwiftProtobuf.Message, SwiftProtobuf._Messa
       if _storage._cannotStore != false {
         try visitor.visitSingularBoolField(value: _storage._cannotStore, fieldNumber: 20)
       }
+      if _storage._isIndexing != false {
+        try visitor.visitSingularBoolField(value: _storage._isIndexing, fieldNumber: 21)
+      }
       if _storage._epoch != 0 {
         try visitor.visitSingularUInt32Field(value: _storage._epoch, fieldNumber: 80)
       }
@@ -3006,6 +3018,7 @@ nonisolated extension WireHeartbeat: SwiftProtobuf.Message, SwiftProtobuf._Messa
         if _storage._witness != rhs_storage._witness {return false}
         if _storage._seen != rhs_storage._seen {return false}
         if _storage._cannotStore != rhs_storage._cannotStore {return false}
+        if _storage._isIndexing != rhs_storage._isIndexing {return false}
         if _storage._epoch != rhs_storage._epoch {return false}
         if _storage._clock != rhs_storage._clock {return false}
         if _storage._witnessRun != rhs_storage._witnessRun {return false}
