@@ -52,6 +52,8 @@ struct RegistryTasks: Service {
     func run() async throws {
         await runUntilShutdown {
             await registry.start(firstKey: firstKey, firstAccount: firstAccount)
+            // The index may still be rebuilding, and the work would wait for that.
+            guard !Task.isCancelled else { return }
             async let _ = administrators.noteIgnored(firstKey, firstAccount)
             async let _ = administrators.noteMembershipChanges()
             async let _ = predecessor.noteMissing(in: file)

@@ -145,7 +145,7 @@ extension Customers {
     func ids(named name: String, _ ocn: OCN) async -> [CustomerID] {
         let prefix = RegistryIndex.customers(of: ocn) + (name.uppercased() + "\n").utf8
         return await records.registers.scan(index: prefix).first(16).compactMap { row in
-            // A customer can have two index rows while a change is pending.
+            // The customer may have changed since its row was read.
             guard let id = RegistryIndex.customer(row), let record = local(id)?.record else { return nil }
             return !record.isRemoved && RegistryIndex.customerByName(record) == row ? id : nil
         }

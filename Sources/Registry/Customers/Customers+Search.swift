@@ -44,7 +44,7 @@ extension Customers {
     private func customers(under prefix: [UInt8], _ caller: Caller) async -> [CustomerRecord] {
         await records.registers.scan(index: prefix).first(50).compactMap { row in
             guard let id = RegistryIndex.customer(row), let record = known(id, caller: caller) else { return nil }
-            // A customer can have two index rows while a change is pending.
+            // The customer may have changed since its row was read.
             return RegistryIndex.customerRows(record).contains(row) ? record : nil
         }
     }

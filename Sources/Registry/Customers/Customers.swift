@@ -94,7 +94,7 @@ public final class Customers: Sendable {
                 rows: records.limits.examinedRows
             ) {
                 for row in rows {
-                    // A customer can have two index rows while a change is pending.
+                    // The customer may have changed since its row was read.
                     guard let id = RegistryIndex.customer(row), let entry = local(id), !entry.record.isRemoved,
                         RegistryIndex.customerByName(entry.record) == row
                     else { continue }

@@ -53,7 +53,7 @@ extension Erasures {
         guard let days = days() else { return [:] }
         let cutoff = records.now.adding(days: -days)
         guard records.isTimeCertain else { return all(.skewedClock) }
-        // A page has one kind of record. Accounts are erased together, because that takes a search of the whole store.
+        // A page has one kind of record. Accounts are erased together, because many records name several of them.
         guard RegisterKeys.kind(of: items[0].key) != .account else {
             return await eraseAccounts(closedBy: cutoff) ? [:] : all(.temporary("an account could not be erased yet"))
         }

@@ -124,7 +124,7 @@ struct MergerInventory {
 
     /// Returns the records of the numbers that are not available.
     func numbers(_ numbers: [TelephoneNumber]) async -> [NumberRecord] {
-        // A number has two index rows while a change is pending.
+        // A long scan can find a number before and after a change.
         let keys = [TelephoneNumber].sortedOnce(numbers).map { RegisterKeys.key($0) }
         let now = records.now
         return await records.registers.reading { view in

@@ -32,7 +32,7 @@ extension Messages {
     /// Whether a node that has just started can derive messages. One that sends privately waits for what it missed, or
     /// it would skip a message whose recipient it doesn't know yet.
     package var hasCaughtUp: Bool {
-        records.stored.indexRebuildPercent == nil
+        !records.isRebuildingIndex
             && (!sendsPrivately
                 || records.tables.isLoaded && records.status.isQuorumReachable && records.status.isCaughtUp)
     }

@@ -14,7 +14,7 @@ extension Numbers {
         }
         do {
             for try await numbers in scan.within(rows: .max) {
-                // A number can have two index rows while a change is pending.
+                // A number whose state changes between two steps of the scan comes twice.
                 for number in numbers where number != last {
                     if !isListed(number) { absent.add(number) }
                     last = number

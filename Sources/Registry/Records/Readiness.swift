@@ -101,6 +101,9 @@ public struct Readiness: Hashable, Sendable {
 }
 
 extension Records {
+    /// Whether a read of the index would have to wait.
+    package var isRebuildingIndex: Bool { stored.indexRebuildPercent != nil }
+
     public var readiness: Readiness {
         let status = status
         return Readiness(

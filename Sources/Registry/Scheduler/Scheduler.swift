@@ -89,7 +89,7 @@ package final class Scheduler: Sendable {
     ///
     /// The caller says what is due, because the local replica may not show yet what the caller has just written.
     package func start(_ task: BackgroundTask, _ key: RegisterKey, _ due: Due) {
-        guard Turns(task.records).turn(for: due) != nil else { return }
+        guard task.records.tables.isLoaded, Turns(task.records).turn(for: due) != nil else { return }
         let (item, time) = (task.item(key), uptime())
         update(task) { state in
             guard !state.holdsBack(item, at: time) else { return }

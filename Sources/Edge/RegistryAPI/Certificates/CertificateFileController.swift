@@ -62,6 +62,8 @@ struct CertificateFileController: Controller {
         _ body: ([UInt8]) -> ByteBuffer
     ) async throws(Problem) -> Response {
         guard callRoutes.isReady else { throw .notServing(callRoutes) }
+        // Unlike a route, the list needs the index.
+        guard !call.records.isRebuildingIndex else { throw call.configuration.notReady(call.records) }
         guard let signed = await certificates.revocationList() else {
             throw Problem(.notReady, "This node cannot sign the revocation list. Retry on another node.")
         }

@@ -18,6 +18,7 @@ struct PageResponder: HTTPResponder {
         let isPublicPage: Bool = route.method == .get && route.access == .anybody
         let isCurrent: Bool = isPublicPage ? site.records.isCurrent : await site.records.awaitCurrency()
         let request = try await PageRequest(http, context: context, site: site)
+        guard !site.records.isRebuildingIndex else { return notReady(request) }
         return await request.addingDemoBar(to: try await isCurrent ? admit(request) : admitWhileBehind(request))
     }
 
@@ -30,7 +31,11 @@ struct PageResponder: HTTPResponder {
             let response: Response = try await admit(request)
             guard response.status == .notFound else { return response }
         }
-        return request.errorPage(Explanation(site.configuration.api.notReady(site.records)))
+        return notReady(request)
+    }
+
+    private func notReady(_ request: PageRequest) -> Response {
+        request.errorPage(Explanation(site.configuration.api.notReady(site.records)))
     }
 
     private func admit(_ request: PageRequest) async throws -> Response {

@@ -1,4 +1,5 @@
 import Node
+import Registry
 import Replication
 import Storage
 

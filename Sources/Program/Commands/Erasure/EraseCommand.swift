@@ -26,7 +26,7 @@ struct EraseOptions: ParsableArguments {
     /// Asks whether to erase `what`, erases it and prints the result.
     func run(_ kind: KeyPath<ErasureEndpoints, ErasureEndpoints.Erase>, _ key: String, _ what: String) async throws {
         try await write.run { client in
-            // Erasing an account makes the node search its whole store for the email address.
+            // Erasing an account rewrites every record that names its email address.
             let isSlow = kind == \.customer || kind == \.account
             let erase = client.v1.erasure[dynamicMember: kind].adjusted { [overrideHold] in
                 if isSlow { ($0.timeout, $0.attemptTimeout) = (.seconds(600), .seconds(600)) }
