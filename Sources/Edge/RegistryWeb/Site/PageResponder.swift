@@ -35,7 +35,11 @@ struct PageResponder: HTTPResponder {
     }
 
     private func notReady(_ request: PageRequest) -> Response {
-        request.errorPage(Explanation(site.configuration.api.notReady(site.records)))
+        let problem: Problem = site.configuration.api.notReady(site.records)
+        var explanation = Explanation(problem)
+        // A rebuild can take long, so the page says how far it is.
+        if site.records.isRebuildingIndex { explanation.detail = problem.detail }
+        return request.errorPage(explanation)
     }
 
     private func admit(_ request: PageRequest) async throws -> Response {
