@@ -86,10 +86,7 @@ struct StoreCopyTests {
         let cluster = try await clusterWithLearner()
         defer { cluster.stopAllAndRemove() }
         try #require(try await cluster.call(.PATCH, 1, Self.path, body: #"{"notes": "history"}"#).status == 200)
-        // Stopping writes the table files. The next start reads the history of the last changes, which damage would stop.
-        cluster.stop(1)
-        try cluster.launch(1)
-        try await cluster.waitUntilReady(1)
+        // Stopping writes the table files.
         cluster.stop(1)
         let folder = URL(fileURLWithPath: "\(cluster.directory)/node-1/data/rocksdb")
         for file in try FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil) {

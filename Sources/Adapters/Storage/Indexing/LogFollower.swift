@@ -10,6 +10,8 @@ struct LogFollower {
         case chosen([UInt64])
         /// Lasting rows that are no longer needed.
         case forgotten([[UInt8]])
+        /// The marks of all chosen positions are in the database, so a restart can't find one of them pending.
+        case marked
     }
 
     /// A stored acceptance that is not known to be chosen.
@@ -42,6 +44,8 @@ struct LogFollower {
             }
         case .forgotten(let rows):
             for row in rows { changes.delete(row) }
+        case .marked:
+            settledThrough = max(settledThrough, pending.keys.min().map { $0 - 1 } ?? last)
         }
     }
 

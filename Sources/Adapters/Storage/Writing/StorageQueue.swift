@@ -125,7 +125,10 @@ final class StorageQueue: Sendable {
         guard !wasClosed else { return }
         thread.sync {
             drain()
-            if writesMarks { writeMarks(beyond: 0) }
+            if writesMarks {
+                writeMarks(beyond: 0)
+                index.follow(.marked, changes: 0)
+            }
             index.close()
         }
         // Release the callback, because it may hold a strong reference to the store's owner.
