@@ -29,10 +29,11 @@ extension Index {
         return due.isEmpty ? [] : stored[due.startIndex...]
     }
 
-    /// Removes every trace of some rows from the files. Like the next method, it returns `false` if it had to give up.
+    /// Removes every trace of some rows from the files.
     ///
     /// - Parameter unneeded: Returns the rows in byte order. It is called once all earlier changes are stored, so a row
     ///   that a version needs again afterward comes back with that version.
+    /// - Returns: `false` if it had to give up, like the next method.
     func remove(_ unneeded: () -> [[UInt8]]) -> Bool {
         merger.sync { writer.sync { write() } && rewrite { try removing(unneeded(), from: $0) } }
     }
