@@ -264,6 +264,7 @@ let adapters: [Target?] = [
     library("CE164Zlib", pkgConfig: "zlib", debian: "zlib1g-dev"),
     library("CExpat", debian: "libexpat1-dev"),
     library("CZip", pkgConfig: "libzip", debian: "libzip-dev"),
+    library("CJemalloc", debian: "libjemalloc-dev"),
     library("CZxcvbn", debian: "libzxcvbn-dev"),
     library("CCurl", pkgConfig: "libcurl", debian: "libcurl4-openssl-dev"),
     .target(
@@ -514,7 +515,7 @@ let program: [Target?] = [
         name: "e164",
         dependencies: [
             "RouteServer", "Bench", "Commands", "Server", "Node", "RegistryClient", "RegistryContract", "Formats",
-            "Simulation", "Numbering", "TextDecoding", unixSignals, argumentParser, logging,
+            "Simulation", "Numbering", "TextDecoding", "CJemalloc", unixSignals, argumentParser, logging,
         ] + pinnedProducts,
         path: "Sources/Program/e164",
         packageAccess: build == nil,

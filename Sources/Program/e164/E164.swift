@@ -32,7 +32,7 @@ struct E164: AsyncParsableCommand {
 
     static func main() async {
         ThreadPolicy.acceptPriorities()
-        ThreadPolicy.shareHeaps()
+        Allocator.releaseInBackground()
         do {
             let words = try CommandWords.read()
             if let misspelled = MisspelledCommand.find(in: words, of: Self.self) {

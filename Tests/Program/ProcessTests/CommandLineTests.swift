@@ -38,6 +38,15 @@ struct CommandLineTests {
         #expect(status == 0 && isVersion, "\(text)")
     }
 
+    @Test("jemalloc serves the program's allocations, and returns memory in the background")
+    func allocator() throws {
+        let settings = ["MALLOC_CONF": "stats_print:true,stats_print_opts:gmdablxeh"]
+        let text = try ProgramHelp.run(["--version"], with: settings).output
+        // If the C library came first, jemalloc would have next to nothing.
+        let allocated = try #require(text.firstMatch(of: /Allocated: (\d+)/).flatMap { Int($0.1) }, "\(text)")
+        #expect(allocated > 500_000 && text.contains(/Background threads: [1-9]/), "\(text)")
+    }
+
     @Test("--demo takes precedence over E164_NODES")
     func demoOverEnvironment() throws {
         let directory = FileManager.default.temporaryDirectory.path + "/e164-shell-\(UUID().uuidString)"

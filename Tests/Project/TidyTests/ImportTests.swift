@@ -93,7 +93,7 @@ struct ImportTests {
             "e164",
             [
                 "RegistryContract", "Numbering", "Formats", "Simulation", "RegistryClient", "Node", "Server",
-                "RouteServer", "Commands", "Bench", "TextDecoding",
+                "RouteServer", "Commands", "Bench", "TextDecoding", "CJemalloc",
             ]
         ),
     ]
@@ -102,7 +102,7 @@ struct ImportTests {
         Set((core + above).map(\.module)).union([
             "CRocksDB", "CTableCheck", "CPhoneNumber", "CE164Zlib", "CCurl", "CDatagrams", "CPlaceData",
             "CConsoleFiles",
-            "CPublishedTables", "CExpat", "CICU", "CZip", "CZxcvbn",
+            "CPublishedTables", "CExpat", "CICU", "CZip", "CZxcvbn", "CJemalloc",
         ])
     }
 

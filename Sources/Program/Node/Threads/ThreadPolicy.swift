@@ -1,5 +1,4 @@
 import Foundation
-import Storage
 
 /// CPU scheduling settings for this program's threads.
 package enum ThreadPolicy {
@@ -29,7 +28,4 @@ package enum ThreadPolicy {
     package static func acceptPriorities() {
         if !mayRaisePriorities { setenv("LIBDISPATCH_LOG", "NO", 0) }
     }
-
-    /// Lets threads reuse memory that other threads freed (`SharedHeaps`). Call it before starting any thread.
-    package static func shareHeaps() { SharedHeaps.use() }
 }
