@@ -40,7 +40,7 @@ package struct CompanyBoundary: Hashable, Sendable {
 extension Caller {
     /// The boundary that this caller is held to, if any.
     package var enforcedBoundary: CompanyBoundary? {
-        !$boundary.isEmpty && boundary?.isProposing == false ? boundary : nil
+        boundary?.isProposing == false ? boundary : nil
     }
 
     /// The caller as it asks for a referee's decision. It passes the authorization table, but writes nothing across its boundary.

@@ -42,6 +42,18 @@ package enum NumberField: String, CaseIterable, Sendable {
         rawValue
     }
 
+    /// A request looks up each field several times, and the compiler's own version hashes the name.
+    package init?(rawValue name: String) {
+        let length: Int = name.utf8.count
+        guard length < Self.byLength.count, let known = Self.byLength[length].first(where: { $0.name == name })
+        else { return nil }
+        self = known.field
+    }
+
+    private static let byLength: [[(name: String, field: NumberField)]] = (0..<32).map { length in
+        allCases.filter { $0.name.utf8.count == length }.map { ($0.name, $0) }
+    }
+
     /// The names of the fields that an update can change.
     package static let settableNames: [String] = allCases.filter { $0.editors != .registry }.map(\.name)
 

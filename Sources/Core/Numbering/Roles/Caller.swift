@@ -4,22 +4,66 @@ package struct Caller: Hashable, Sendable {
     /// The carrier that the caller acts for, or `nil` if the caller has no carrier. For a subscriber, the carrier is
     /// the registrar whose node the subscriber uses.
     package var ocn: OCN?
-    /// The name recorded in the history: an account's email address, an API key (`"key:ab12"`) or a subscriber's
-    /// number.
-    package var actor: String
     /// The number that a subscriber holds. The number is `nil` for other roles and for a subscriber who has no number
     /// yet.
     package var number: TelephoneNumber?
+    /// Every step of a request copies its caller, so all that is on the heap shares one reference.
+    private var details: Details
+
+    private final class Details: Hashable, Sendable {
+        struct Values: Hashable {
+            var actor: String
+            var scopes: [Operation]?
+            var account: MailAddress?
+            var customer: CustomerID?
+            var credential: Credential = .none
+            var boundary: CompanyBoundary?
+        }
+
+        let values: Values
+
+        init(_ values: Values) { self.values = values }
+
+        static func == (one: Details, other: Details) -> Bool { one.values == other.values }
+
+        func hash(into hasher: inout Hasher) { hasher.combine(values) }
+    }
+
+    /// The name recorded in the history: an account's email address, an API key (`"key:ab12"`) or a subscriber's
+    /// number.
+    package var actor: String {
+        get { details.values.actor }
+        set { change { $0.actor = newValue } }
+    }
+
     /// The operations that the caller's API key is limited to, or `nil` if only the role limits the caller.
-    package var scopes: [Operation]?
+    package var scopes: [Operation]? {
+        get { details.values.scopes }
+        set { change { $0.scopes = newValue } }
+    }
+
     /// The logged-in account or the API key's owner, or `nil` for subscribers and for API keys without an owner.
-    package var account: MailAddress?
+    package var account: MailAddress? {
+        get { details.values.account }
+        set { change { $0.account = newValue } }
+    }
+
     /// The customer that the caller belongs to, or `nil` if the role is not `.customer`.
-    package var customer: CustomerID?
-    @Boxed package var credential: Credential
-    /// Set for the administrators and auditors of a shared cluster, when they authenticate. It has its own box, because
-    /// every field of an answer asks for it, and unboxing the credential copies all of it.
-    @Boxed package var boundary: CompanyBoundary?
+    package var customer: CustomerID? {
+        get { details.values.customer }
+        set { change { $0.customer = newValue } }
+    }
+
+    package var credential: Credential {
+        get { details.values.credential }
+        set { change { $0.credential = newValue } }
+    }
+
+    /// Set for the administrators and auditors of a shared cluster, when they authenticate.
+    package var boundary: CompanyBoundary? {
+        get { details.values.boundary }
+        set { change { $0.boundary = newValue } }
+    }
 
     package init(
         role: Role,
@@ -32,11 +76,14 @@ package struct Caller: Hashable, Sendable {
     ) {
         self.role = role
         self.ocn = ocn
-        self.actor = actor
         self.number = number
-        self.scopes = scopes
-        self.account = account
-        self.customer = customer
+        details = Details(Details.Values(actor: actor, scopes: scopes, account: account, customer: customer))
+    }
+
+    private mutating func change(_ edit: (inout Details.Values) -> Void) {
+        var values: Details.Values = details.values
+        edit(&values)
+        details = Details(values)
     }
 
     /// The carrier that the caller acts for, or `nil` if the caller is a subscriber or customer.

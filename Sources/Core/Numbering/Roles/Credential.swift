@@ -1,5 +1,5 @@
 /// Details of the API key or password that a caller authenticated with, other than the role and scopes.
-package struct Credential: Emptiable, Hashable, Sendable {
+package struct Credential: Hashable, Sendable {
     /// When the API key expires. The value is `nil` for an API key that does not expire, and for logged-in users.
     package var expiresAt: Timestamp?
     /// The IDs of the API key's ancestors: the key that created it, that key's creator, and so on. See

@@ -7,8 +7,9 @@ import Registry
 import RegistryContract
 import RegistryHTTP
 
-/// An HTTP request as a route's handler sees it: the caller, the parameters and the body.
-struct APIRequest: Sendable {
+/// An HTTP request as a route's handler sees it: the caller, the parameters and the body. It is a class, because
+/// every step would copy it.
+final class APIRequest: Sendable {
     let request: Request
     /// The authenticated caller, or `nil` for an anonymous request.
     let caller: Caller?
@@ -20,6 +21,19 @@ struct APIRequest: Sendable {
     /// Whether the query asks for a dry run that is a member of the body.
     let setsDryRunInBody: Bool
     let responder: RouteResponder
+
+    init(
+        _ request: Request,
+        by authentication: Authentication?,
+        context: APIRequestContext,
+        requestID: Numbering.RequestID?,
+        setsDryRunInBody: Bool,
+        responder: RouteResponder
+    ) {
+        (self.request, self.context, self.responder) = (request, context, responder)
+        (caller, session) = (authentication?.caller, authentication?.session)
+        (self.requestID, self.setsDryRunInBody) = (requestID, setsDryRunInBody)
+    }
 
     var parameters: Parameters { context.parameters }
     /// Provides the clock and the limits.

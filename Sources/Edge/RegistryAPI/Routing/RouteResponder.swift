@@ -18,10 +18,14 @@ final class RouteResponder: HTTPResponder {
     let callRoutes: Routes
     let sessions: Sessions
     let configuration: APIConfiguration
+    /// Asking the endpoint for these would copy it.
+    private let access: EndpointDetails.Access
+    private let isWrite: Bool
 
     init(route: Route, dryRunRoute: Route, registry: Registry, configuration: APIConfiguration) {
         (self.route, self.dryRunRoute, self.configuration) = (route, dryRunRoute, configuration)
         (records, callRoutes, sessions) = (registry.records, registry.routes, registry.sessions)
+        (access, isWrite) = (route.endpoint.access, route.endpoint.isWrite)
     }
 
     /// A removed node never has a quorum again. The code stays `no-quorum`, so that clients try another node.
@@ -65,26 +69,25 @@ final class RouteResponder: HTTPResponder {
             // Until the reference tables are loaded, an existing OCN or API key could be wrongly reported as unknown.
             let tables: ReferenceData = records.tables
             guard
-                tables.isLoaded || route.endpoint.access == .ignored
+                tables.isLoaded || access == .ignored
                     || tables.isLoadedForCalls && route.endpoint.traits.contains(.routesCalls)
             else {
                 throw configuration.notReady(records)
             }
             let authentication = try await authentication(request)
-            guard isCountryKnown || route.endpoint.access == .ignored else {
+            guard isCountryKnown || access == .ignored else {
                 let detail = "The country that the request names in E164-Country has no numbering plan."
                 throw Problem(.malformedHeader, detail, [.init("header", "E164-Country")])
             }
             let sentKey = try idempotencyKey(request)
-            if route.endpoint.isWrite, sentKey == nil { madeKey = records.identifiers.requestID() }
+            if isWrite, sentKey == nil { madeKey = records.identifiers.requestID() }
             requestID = sentKey ?? madeKey
             let isPreview = try route.isPreviewed(by: request)
             let isDryRun = isPreview ? true : try asksForDryRun(request)
             let setsDryRun = isDryRun && !isPreview && route.endpoint.hasDryRunInBody
             let call = APIRequest(
-                request: request,
-                caller: authentication?.caller,
-                session: authentication?.session,
+                request,
+                by: authentication,
                 context: context,
                 requestID: requestID,
                 setsDryRunInBody: setsDryRun,
@@ -129,8 +132,8 @@ final class RouteResponder: HTTPResponder {
     }
 
     private func asksForDryRun(_ request: Request) throws(Problem) -> Bool {
+        guard isWrite, let text = request.uri.query, !text.isEmpty else { return false }
         let endpoint = route.endpoint
-        guard endpoint.isWrite, let text = request.uri.query, !text.isEmpty else { return false }
         if !endpoint.takesDryRun {
             let parameters = request.uri.queryParameters
             let isKnown = endpoint.input.role == .query && endpoint.input["dryRun"] != nil
@@ -143,9 +146,9 @@ final class RouteResponder: HTTPResponder {
     }
 
     private func authentication(_ request: Request) async throws(Problem) -> Authentication? {
-        guard route.endpoint.access != .ignored else { return nil }
+        guard access != .ignored else { return nil }
         guard let header = request.headers.value(.authorization) else {
-            guard route.endpoint.access == .optional else {
+            guard access == .optional else {
                 throw Problem(.unauthorised, "Send the header Authorization: Bearer <API key or session token>.")
             }
             return nil
@@ -154,7 +157,7 @@ final class RouteResponder: HTTPResponder {
             throw Problem(.unauthorised, "Send the header Authorization: Bearer <API key or session token>.")
         }
         do throws(AuthenticationError) {
-            return try await sessions.authentication(by: token, isWrite: route.endpoint.isWrite)
+            return try await sessions.authentication(by: token, isWrite: isWrite)
         } catch {
             let thing = SessionToken.isToken(token) ? "session" : "API key"
             switch error {
@@ -179,7 +182,7 @@ final class RouteResponder: HTTPResponder {
     }
 
     private func idempotencyKey(_ request: Request) throws(Problem) -> Numbering.RequestID? {
-        guard route.endpoint.isWrite, let header = request.headers.value(.idempotencyKey) else { return nil }
+        guard isWrite, let header = request.headers.value(.idempotencyKey) else { return nil }
         guard let id = Numbering.RequestID(header) else {
             throw Problem(
                 .malformedHeader,

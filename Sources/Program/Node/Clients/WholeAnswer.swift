@@ -20,21 +20,17 @@ final class WholeAnswer: ResponseBodyWriter {
         guard let length = response.body.contentLength, length <= Self.longest, code >= 200, code != 204, code != 304,
             response.headers.contains(.contentLength)
         else { return nil }
-        var head: [UInt8] = []
-        head.reserveCapacity(Self.headBytes)
-        head.append("HTTP/1.1 ")
-        head.append(String(code))
-        head.append(" ")
-        head.append(response.status.reasonPhrase)
+        var bytes: ByteBuffer = ByteBufferAllocator().buffer(capacity: Self.headBytes + length)
+        bytes.writeStaticString("HTTP/1.1 ")
+        bytes.writeString(String(code))
+        bytes.writeStaticString(" ")
+        bytes.writeString(response.status.reasonPhrase)
         for field in response.headers {
-            head.append("\r\n")
-            head.append(field.name.rawName)
-            head.append(": ")
-            field.withUnsafeBytesOfValue { head.append(contentsOf: $0) }
+            var name: String = field.name.rawName
+            name.withUTF8 { name in field.withUnsafeBytesOfValue { bytes.writeHeader(name, $0) } }
         }
-        head.append("\r\n\r\n")
-        bytes = ByteBufferAllocator().buffer(capacity: head.count + length)
-        bytes.writeBytes(head)
+        bytes.writeStaticString("\r\n\r\n")
+        self.bytes = bytes
     }
 
     func write(_ buffer: ByteBuffer) { bytes.writeImmutableBuffer(buffer) }
@@ -42,9 +38,18 @@ final class WholeAnswer: ResponseBodyWriter {
     func finish(_ trailingHeaders: HTTPFields?) {}
 }
 
-extension [UInt8] {
-    fileprivate mutating func append(_ text: String) {
-        var text = text
-        text.withUTF8 { append(contentsOf: $0) }
+extension ByteBuffer {
+    /// Ends the previous line, and writes a header. Each write checks the buffer's capacity and owner, so this is one.
+    fileprivate mutating func writeHeader(_ name: UnsafeBufferPointer<UInt8>, _ value: UnsafeBufferPointer<UInt8>) {
+        let (colon, length): (Int, Int) = (2 + name.count, 4 + name.count + value.count)
+        writeWithUnsafeMutableBytes(minimumWritableBytes: length) { line in
+            (line[0], line[1]) = (UInt8(ascii: "\r"), UInt8(ascii: "\n"))
+            UnsafeMutableRawBufferPointer(rebasing: line[2...]).copyMemory(from: UnsafeRawBufferPointer(name))
+            (line[colon], line[colon + 1]) = (UInt8(ascii: ":"), UInt8(ascii: " "))
+            UnsafeMutableRawBufferPointer(rebasing: line[(colon + 2)...]).copyMemory(
+                from: UnsafeRawBufferPointer(value)
+            )
+            return length
+        }
     }
 }
