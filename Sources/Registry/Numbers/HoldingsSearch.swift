@@ -8,8 +8,8 @@ struct HoldingsSearch: Sendable {
     /// A number that may match the query.
     struct Candidate: Sendable {
         let cursor: HoldingsCursor
-        /// The number's current record, or `nil` if it is missing or unreadable.
-        var record: Versioned<NumberRecord>?
+        /// The number's current record, or `nil` if it is missing or unreadable. A total has thousands without one.
+        @Boxed var record: Versioned<NumberRecord>?
         /// The letter of the stored state, if the index row has it.
         var state: UInt8?
         /// Whether the index row has the line type.
@@ -141,7 +141,9 @@ struct HoldingsSearch: Sendable {
             let cursor = HoldingsCursor(number: number)
             batch.end = cursor
             guard query.text?.admits(number) ?? true, let record = Self.record(entry.accepted) else { continue }
-            batch.candidates.append(Candidate(cursor: cursor, record: record))
+            var candidate: Candidate = Candidate(cursor: cursor)
+            candidate.record = record
+            batch.candidates.append(candidate)
         }
         if found.count < limit { batch.end = nil }
         return batch
