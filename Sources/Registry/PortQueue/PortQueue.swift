@@ -41,7 +41,9 @@ public final class PortQueue: Sendable {
         let open = await snapshots.recent(scope)
         var (entries, isComplete) = (open.snapshot.entries, open.snapshot.isComplete)
         if query.view == .closed || query.view == .all {
-            let ended = await snapshots.recent(PortSnapshot.Scope(ocn: ocn, isEnded: true, for: caller)).snapshot
+            var past: PortSnapshot.Scope = PortSnapshot.Scope(ocn: ocn, isEnded: true, for: caller)
+            past.isFirstLook = query.isFirstLook
+            let ended: PortSnapshot = await snapshots.recent(past).snapshot
             entries += ended.entries
             isComplete = isComplete && ended.isComplete
         }

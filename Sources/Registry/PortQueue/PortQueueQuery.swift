@@ -57,6 +57,8 @@ public struct PortQueueQuery: Sendable {
     package var list: Identifier?
     /// Limits the list to a customer's ports. The numbers are those that it has now.
     var customer: (id: CustomerID, numbers: Set<TelephoneNumber>)?
+    /// Whether to examine only the ports that ended last, a tenth of the usual limit. Reading them all can take a second.
+    package var isFirstLook: Bool = false
     public var sort = Sort.deadline
     public var isDescending = false
     /// How many matching entries to skip.

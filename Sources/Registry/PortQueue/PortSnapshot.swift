@@ -11,6 +11,8 @@ struct PortSnapshot: Sendable {
         let ocn: OCN?
         /// Whether to read the ports that have ended. If false, open ports and recent failures are read.
         let isEnded: Bool
+        /// See `PortQueueQuery.isFirstLook`.
+        var isFirstLook: Bool = false
         /// The carriers of other member companies, whose ports among themselves are left out.
         let hidden: Set<OCN>
         /// In a shared cluster, the carriers of an administrator's company. No other company can answer their port-outs.

@@ -56,8 +56,8 @@ final class PortSnapshots: Sendable {
 
     private func read(_ scope: PortSnapshot.Scope) async -> Kept {
         let generation = state.withLock { $0.generation }
-        let snapshot = await records.registers.reading {
-            [policy, now = records.now, limit = records.limits.examinedRows] in
+        let limit: Int = records.limits.examinedRows / (scope.isFirstLook ? 10 : 1)
+        let snapshot = await records.registers.reading { [policy, now = records.now] in
             PortSnapshot(scope, $0, policy, at: now, listLimit: limit)
         }
         let fresh = Kept(snapshot: snapshot, counts: PortQueueCounts(snapshot), moment: .now)

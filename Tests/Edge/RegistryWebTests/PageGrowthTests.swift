@@ -94,6 +94,40 @@ struct PageGrowthTests {
         )
     }
 
+    @Test("The search box reads only the ports that ended last, says so, and links to the others")
+    func olderPorts() async throws {
+        var limits = RegistryFixture.limits
+        limits.examinedRows = 20
+        let web = try await WebFixture(limits: limits)
+        let (registry, losing, gaining) = (web.core.registry, web.core.verizonCaller, web.core.telnyxCaller)
+        for step in 0..<3 {
+            let number = RegistryFixture.number("+1415300000\(step)")
+            _ = try await registry.numbers.allocate(
+                number,
+                to: nil,
+                changes: .none,
+                RegistryFixture.request("a\(step)", losing)
+            )
+            _ = try await registry.ports.request(
+                of: number,
+                to: nil,
+                pin: nil,
+                RegistryFixture.request("p\(step)", gaining)
+            )
+            _ = try await registry.ports.take(
+                .approve(dueAt: .epoch),
+                onPortOf: number,
+                RegistryFixture.request("s\(step)", losing)
+            )
+            let found = try await web.ask(.get, "/lookup?q=telnyx", as: .carrier).text
+            #expect(found.matches(of: #/Port of /#).count == min(step + 1, 2))
+            #expect(found.contains("too many to search them all") == (step == 2))
+            #expect(found.contains("/ports?q=telnyx&amp;view=all") == (step == 2))
+        }
+        let all = try await web.ask(.get, "/ports?q=telnyx&view=all", as: .carrier).text
+        #expect((0..<3).allSatisfy { all.contains("1415300000\($0)") })
+    }
+
     @Test("A search that stops early finds what an index knows, and never says that nothing matches")
     func lateInTheAlphabet() async throws {
         let web = try await WebFixture(limits: RegistryFixture.smallLimits)

@@ -36,12 +36,13 @@ struct SiteSearch: Sendable {
         let query = "?q=" + text.percentEncoded
         let carriers = carriers(text, request)
         let (customers, isComplete) = await customers(text, request).outcome
+        let (ports, areAllPorts) = await ports(text, request).outcome
         var groups = [
             Group(title: "Customers", results: customers, all: "/customers" + query, isComplete: isComplete),
             Group(title: "Places", results: request.country.home.has(.places) ? await places(text) : []),
             Group(title: "Carriers", results: carriers, all: "/ocns" + query),
             Group(title: "Blocks", results: blocks(text, request)),
-            Group(title: "Ports", results: await ports(text, request), all: "/ports" + query + "&view=all"),
+            Group(title: "Ports", results: ports, all: "/ports" + query + "&view=all", isComplete: areAllPorts),
         ]
         guard groups.contains(where: { !$0.results.isEmpty || isName && !$0.isComplete }) else { return nil }
         let (numbers, areAll) = await holdings(text, request).outcome
@@ -76,15 +77,16 @@ struct SiteSearch: Sendable {
         return found.map { $0.map { Result(text: $0.name, detail: $0.reference ?? "", path: "/customers/\($0.id)") } }
     }
 
-    private func ports(_ text: String, _ request: PageRequest) async -> [Result] {
-        let query = PortQueueQuery(view: .all, text: text, limit: Self.shown + 1)
+    private func ports(_ text: String, _ request: PageRequest) async -> Scanned<[Result]> {
+        var query = PortQueueQuery(view: .all, text: text, limit: Self.shown + 1)
+        query.isFirstLook = true
         guard let caller = request.caller,
             let page = try? await portQueue.list(query, withVerdicts: false, caller: caller)
         else {
-            return []
+            return .complete([])
         }
         let site = request.site
-        return page.entries.map { entry in
+        let results: [Result] = page.entries.map { entry in
             let carriers =
                 (entry.losing.map { "from \(site.carrier($0)) " } ?? "") + "to " + site.carrier(entry.gaining)
             let day = site.ports.calendar(of: entry.numbers.first).zone.day(entry.requestedAt, showsYear: true)
@@ -98,6 +100,7 @@ struct SiteSearch: Sendable {
                 }
             return Result(text: text, detail: detail, path: entry.path)
         }
+        return page.isComplete ? .complete(results) : .partial(results)
     }
 
     /// States, postal codes, towns and rate centers, each leading to its available numbers.
