@@ -27,8 +27,8 @@ extension Customers {
             if !records.isDryRun {
                 await records.inFlight.drained()
                 if records.voters.count > 1 { try await Task.sleep(for: records.limits.gossipDelay) }
-                // The index lacks a number that this node has voted for, until it knows the outcome.
-                guard await records.registers.fence(through: 0, timeout: records.limits.commandTimeout) else {
+                // The index lacks a number until this node knows that it was chosen, even if it has voted for it.
+                guard await records.registers.catchUpWithMajority(timeout: records.limits.commandTimeout) else {
                     throw RequestFailure.unknown
                 }
             }

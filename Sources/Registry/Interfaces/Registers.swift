@@ -23,11 +23,10 @@ public protocol Registers: Sendable {
     /// Reads any number of registers concurrently, and returns the outcomes in the same order.
     func read(_ keys: [RegisterKey], timeout: Duration) async -> [Outcome]
 
-    /// Stops this node from voting for proposals whose ballot round is at most `round`. Pass 0 to wait only for pending
-    /// writes.
+    /// Stops this node from voting for proposals whose ballot round is at most `round`.
     ///
     /// Returns `true` once everything this node accepted earlier is settled and its earlier writes are durable, or
-    /// `false` on timeout.
+    /// `false` on timeout. With round 0, it waits only for the writes, so a vote can still be undecided.
     func fence(through round: UInt64, timeout: Duration) async -> Bool
 
     /// Waits until local reads and scans find what was chosen before this call, even if no peer has announced it yet.

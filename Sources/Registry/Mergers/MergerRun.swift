@@ -153,7 +153,7 @@ final class MergerRun {
         throw Setback.temporary("the node is too busy")
     }
 
-    /// Waits until the local replica shows the writes that this node has accepted, including those of a node that died.
+    /// Waits until scans find the changes that this node knows to be chosen.
     func awaitOwnWrites() async {
         _ = await records.registers.fence(through: 0, timeout: records.limits.commandTimeout)
     }

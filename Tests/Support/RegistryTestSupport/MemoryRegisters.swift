@@ -185,7 +185,7 @@ package final class MemoryRegisters: Registers {
         }
     }
 
-    /// From now on this node votes, but learns the outcomes only when it is fenced.
+    /// From now on this node votes, but learns the outcomes only when it catches up with a majority.
     package func missAnnouncements() {
         fallBehind()
         state.withLock { _ = $0.unsettled.insert(node) }
@@ -406,14 +406,14 @@ package final class MemoryRegisters: Registers {
 
     /// Nothing is ever in flight here.
     package func fence(through round: UInt64, timeout: Duration) async -> Bool {
-        if state.withLock({ $0.unsettled.remove(node) }) != nil { catchUp() }
-        return state.withLock { $0.isQuorumReachable }
+        state.withLock { $0.isQuorumReachable }
     }
 
-    /// A node that is behind stays so.
+    /// A node that is behind stays so, unless it has only missed announcements.
     package func catchUpWithMajority(timeout: Duration) async -> Bool {
         // A heartbeat, the logs, and the registers that they list.
         await counter?.wait(trips: 3)
+        if state.withLock({ $0.unsettled.remove(node) }) != nil { catchUp() }
         return state.withLock {
             $0.isQuorumReachable && !$0.isBehind && ($0.behind[node] == nil || $0.unnotified.contains(node))
         }
