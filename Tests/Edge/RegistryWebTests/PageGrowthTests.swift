@@ -124,6 +124,8 @@ struct PageGrowthTests {
             #expect(found.contains("too many to search them all") == (step == 2))
             #expect(found.contains("/ports?q=telnyx&amp;view=all") == (step == 2))
         }
+        let digits = try await web.ask(.get, "/lookup?q=30000", as: .carrier).text
+        #expect(digits.matches(of: #/Port of /#).count == 3)
         let all = try await web.ask(.get, "/ports?q=telnyx&view=all", as: .carrier).text
         #expect((0..<3).allSatisfy { all.contains("1415300000\($0)") })
     }

@@ -36,7 +36,7 @@ struct SiteSearch: Sendable {
         let query = "?q=" + text.percentEncoded
         let carriers = carriers(text, request)
         let (customers, isComplete) = await customers(text, request).outcome
-        let (ports, areAllPorts) = await ports(text, request).outcome
+        let (ports, areAllPorts) = await ports(text, isName: isName, request).outcome
         var groups = [
             Group(title: "Customers", results: customers, all: "/customers" + query, isComplete: isComplete),
             Group(title: "Places", results: request.country.home.has(.places) ? await places(text) : []),
@@ -77,9 +77,10 @@ struct SiteSearch: Sendable {
         return found.map { $0.map { Result(text: $0.name, detail: $0.reference ?? "", path: "/customers/\($0.id)") } }
     }
 
-    private func ports(_ text: String, _ request: PageRequest) async -> Scanned<[Result]> {
+    /// Only a name gets a first look, because digits that match nothing lead to a page that can't say so.
+    private func ports(_ text: String, isName: Bool, _ request: PageRequest) async -> Scanned<[Result]> {
         var query = PortQueueQuery(view: .all, text: text, limit: Self.shown + 1)
-        query.isFirstLook = true
+        query.isFirstLook = isName
         guard let caller = request.caller,
             let page = try? await portQueue.list(query, withVerdicts: false, caller: caller)
         else {
