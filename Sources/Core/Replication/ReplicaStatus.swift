@@ -46,7 +46,8 @@ public struct ReplicaStatus: Hashable, Sendable {
     /// The reachable peers that can do their share of the background work.
     package var workingPeers: [NodeID] { writingPeers.filter { peers[$0]?.isIndexing == false } }
 
-    private var writingPeers: [NodeID] {
+    /// The same with those that are rebuilding their index, and still vote.
+    package var writingPeers: [NodeID] {
         reachablePeers.filter { peers[$0].map { $0.canStore && !$0.isQuarantined } ?? false }
     }
 

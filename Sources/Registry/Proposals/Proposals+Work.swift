@@ -102,7 +102,7 @@ extension Proposals {
             // this one last, so that it can do the work.
             let nodes: [NodeID] = companies.nodes(of: name).map(\.node)
             let peers: [NodeID] = nodes.filter { $0 != records.registers.node }
-            let down: NodeID? = peers.first { !records.status.workingPeers.contains($0) }
+            let down: NodeID? = peers.first { !records.status.writingPeers.contains($0) }
             guard let node = down ?? peers.first ?? nodes.first else { break }
             let result = await cluster.changeMembership(.remove(node), request)
             if case .failure = result { throw .unavailable(.noQuorum) }

@@ -54,7 +54,8 @@ struct SealingRound {
         let lines: [String] = pending.map { node, progress in
             let name: String = "Node \(node.rawValue)"
             if node != records.registers.node, !records.status.workingPeers.contains(node) {
-                return "\(name) is down: start it or remove it."
+                let isUp: Bool = records.status.writingPeers.contains(node)
+                return isUp ? "\(name) is rebuilding its index." : "\(name) is down: start it or remove it."
             }
             if start.stage == .accountsMoved, progress == nil { return "\(name) is checking its store." }
             return "\(name) has sealed \(progress?.percent ?? 0)% of its store."
