@@ -1,5 +1,4 @@
 #include <fcntl.h>
-#include <malloc.h>
 #include <rocksdb/c.h>
 #include <sys/syscall.h>
 #include <unistd.h>

@@ -117,6 +117,34 @@ struct IndexFileTests {
         #expect(rows.map(\.count) == [0, 1])
     }
 
+    @Test("A version that both branches have keeps the rows that outlive its erasure")
+    func sharedVersion() throws {
+        let rules = IndexRules(
+            version: "content",
+            lasting: { $0 },
+            outlivesErasure: { _ in true },
+            forEachRow: IndexRules.addWordRow
+        )
+        let driver = try StoreDriver(in: directory, options: options, rules: rules)
+        let (shared, next) = (row(7).accepted.version, sampleVersion(2, content: Array("NEXT".utf8)))
+        let latest = sampleRow(next, round: 9, at: count + 1)
+        driver.write(
+            .history(key(7), shared),
+            .accept(key(7), latest, replacing: 7, settledBase: nil),
+            .chosen(key(7), latest),
+            .settledThrough(count + 1)
+        )
+        let left = sampleVersion(2, mark: 9, content: Array("LEFT".utf8))
+        driver.write(.leaveBranch(key(7), displaced: left, history: [shared, next]))
+        let word = Array("wWORD.\(key(7))".utf8)
+        try #require(driver.store.indexScan(prefix: word, limit: 9).count == 1)
+        #expect(
+            driver.store.rewriteHistory(of: key(7), through: 1) { _ in sampleVersion(1, content: Array("GONE".utf8)) }
+        )
+        #expect(driver.store.purgeFiles(of: [key(7)]))
+        #expect(driver.store.indexScan(prefix: word, limit: 9).count == 1)
+    }
+
     @Test("A walk that passes many deleted rows has them removed")
     func cleaning() async throws {
         let driver = try StoreDriver(in: directory, options: options, rules: .listingContent)

@@ -11,7 +11,7 @@ struct BatchBuilder {
     // Buffers that are reused for each row.
     private var key: [UInt8] = []
     private var value: [UInt8] = []
-    private var leftBranches: [(key: RegisterKey, displaced: Version)] = []
+    private var leftBranches: [(key: RegisterKey, displaced: Version, shared: Set<ValueHash>)] = []
 
     /// Whether the batch has to be synced.
     private(set) var mustSync = false
@@ -47,9 +47,10 @@ struct BatchBuilder {
     /// Lists the index rows of the branches that the batch leaves for the next purge, because no erasure could find them
     /// afterward. The empty row stands for those of versions that the other branch has overwritten.
     func listRowsOfLeftBranches(in database: OpenDatabase, to batch: borrowing WriteBatch) throws {
-        for (key, displaced) in leftBranches {
+        for (key, displaced, shared) in leftBranches {
             let versions: [Version] = try database.history(key, 1...UInt64.max, limit: .max) + [displaced]
-            for row in [[]] + versions.flatMap({ rules.rows(key, $0) }) {
+            // The rows of a version that both branches have can be among those that outlive an erasure.
+            for row in [[]] + versions.filter({ !shared.contains($0.hash) }).flatMap({ rules.rows(key, $0) }) {
                 batch.put(.meta, MetaKey.erasedRow(row, of: key), [])
             }
         }
@@ -98,7 +99,7 @@ struct BatchBuilder {
         case .leaveBranch(let key, let displaced, let history):
             batch.delete(.meta, DisplacedRow.key(key, displaced))
             batch.delete(.history, from: HistoryRow.key(key, 0), to: HistoryRow.key(key, .max))
-            leftBranches.append((key, displaced))
+            leftBranches.append((key, displaced, Set(history.map(\.hash))))
             for version in history { add(.history(key, version), at: place, to: batch) }
         case .mark(let store, let mark):
             batch.put(.meta, MetaKey.mark(store), MetaKey.row([mark]))
