@@ -86,9 +86,9 @@ def processor_seconds(pid: int) -> float:
     return time.clock_gettime(~pid << 3 | 2)
 
 
-def wait_for_rest(pid: int) -> None:
+def wait_for_rest(pid: int, longest: int = 7200) -> None:
     """Waits until the node has counted its new numbers, which it starts within ten seconds."""
-    while True:
+    for _ in range(longest // 12):
         before = processor_seconds(pid)
         time.sleep(12)
         if processor_seconds(pid) - before < 0.6:
