@@ -33,9 +33,9 @@ struct APIFixture: Sendable {
     }
 
     /// Another node of the cluster, which hears of nothing that happens from now on.
-    func lagging(limits: RegistryLimits = RegistryFixture.limits) async -> APIFixture {
+    func lagging(limits: RegistryLimits = RegistryFixture.limits, afterCatchingUp: Bool = false) async -> APIFixture {
         let peer = await core.peer(NodeID(2), limits: limits)
-        peer.registers.fallBehind()
+        if afterCatchingUp { peer.registers.fallBehindAfterCatchingUp() } else { peer.registers.fallBehind() }
         return APIFixture(core, registry: peer.registry, streams: StreamSettings())
     }
 

@@ -164,7 +164,7 @@ struct BulkSafetyTests {
         api.core.registers.pause(key)
         _ = try await order(range + #", "job": true, "allOrNothing": true, "fields": {"customer": "1001"}"#, key: "o")
         await api.core.registers.arrival(key)
-        try await api.lagging().must(.delete, "/v1/customers/1001", as: verizon)
+        try await api.lagging(afterCatchingUp: true).must(.delete, "/v1/customers/1001", as: verizon)
         api.core.registers.resume(key)
         #expect(try await job("o")?["problem"]?.string?.contains("refused") == true)
         #expect(try await number("0000")?["state"] == "available")

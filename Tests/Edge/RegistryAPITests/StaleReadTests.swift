@@ -34,7 +34,7 @@ struct StaleReadTests {
     @Test("Removing a customer doesn't undo a change to its user")
     func removal() async throws {
         let customer = try await idleCustomer()
-        let stale = await api.lagging()
+        let stale = await api.lagging(afterCatchingUp: true)
         try await api.must(.patch, Self.user, as: owned.verizon, #"{"name": "Catherine"}"#)
         try await stale.must(.delete, customer, as: owned.verizon)
         #expect(try await api.must(.get, Self.user, as: owned.verizon)["name"]?.string == "Catherine")

@@ -34,6 +34,8 @@ package final class MemoryRegisters: Registers {
         var unnotified: Set<NodeID> = []
         /// The nodes among them that have voted for what they lack.
         var unsettled: Set<NodeID> = []
+        /// The nodes among them that lack only what came after they had caught up with a majority.
+        var overtaken: Set<NodeID> = []
         /// How far the feed is served, and what it contains of other stores' feeds.
         var settledThrough = UInt64.max
         var contained: [StoreID: UInt64] = [:]
@@ -189,6 +191,12 @@ package final class MemoryRegisters: Registers {
     package func missAnnouncements() {
         fallBehind()
         state.withLock { _ = $0.unsettled.insert(node) }
+    }
+
+    /// This node lags, as if every change came just after it had caught up with a majority.
+    package func fallBehindAfterCatchingUp() {
+        fallBehind()
+        state.withLock { _ = $0.overtaken.insert(node) }
     }
 
     /// Makes this node the only voter, so that it serves routes without having heard from a peer.
@@ -415,7 +423,8 @@ package final class MemoryRegisters: Registers {
         await counter?.wait(trips: 3)
         if state.withLock({ $0.unsettled.remove(node) }) != nil { catchUp() }
         return state.withLock {
-            $0.isQuorumReachable && !$0.isBehind && ($0.behind[node] == nil || $0.unnotified.contains(node))
+            $0.isQuorumReachable && !$0.isBehind
+                && ($0.behind[node] == nil || $0.unnotified.union($0.overtaken).contains(node))
         }
     }
 
