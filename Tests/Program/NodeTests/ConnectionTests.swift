@@ -86,10 +86,13 @@ struct ConnectionTests {
         limits.transfer = .seconds(10)
         let text = try await serving(ok, connections: ConnectionTable(limits: limits)) { listener in
             let client = try await Client(listener, sending: Self.post(length: 50_000))
-            for _ in 0..<25 {
-                try await Task.sleep(for: .milliseconds(450))
-                try await client.send(String(repeating: "x", count: 2_000))
+            // The event loop sends, because a task would fall behind while other tests occupy the threads for tasks.
+            let parts = (1...25).map { (part: Int64) in
+                client.channel.eventLoop.flatScheduleTask(in: .milliseconds(450 * part)) { [channel = client.channel] in
+                    channel.writeAndFlush(ByteBuffer(repeating: 0x78, count: 2_000))
+                }
             }
+            for part in parts { try await part.futureResult.get() }
             try await client.channel.close(mode: .output)
             return try await client.received()
         }
