@@ -93,6 +93,7 @@ def wait_for_rest(pid: int, longest: int = 7200) -> None:
         time.sleep(12)
         if processor_seconds(pid) - before < 0.6:
             return
+    raise TimeoutError(f"The node is still busy after {longest} seconds, so its times would mean nothing.")
 
 
 def reads(visitor: Visitor, more: list[str]) -> Iterator[tuple[str, Cost]]:

@@ -3,7 +3,7 @@ package enum Scanned<Value: Sendable>: Sendable {
     case complete(Value)
     case partial(Value)
 
-    init(_ value: Value, isComplete: Bool) { self = isComplete ? .complete(value) : .partial(value) }
+    package init(_ value: Value, isComplete: Bool) { self = isComplete ? .complete(value) : .partial(value) }
 
     /// Both at once, so that a caller can't take the value without dealing with the flag.
     package var outcome: (found: Value, isComplete: Bool) {

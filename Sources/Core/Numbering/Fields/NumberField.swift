@@ -50,7 +50,8 @@ package enum NumberField: String, CaseIterable, Sendable {
         self = known.field
     }
 
-    private static let byLength: [[(name: String, field: NumberField)]] = (0..<32).map { length in
+    private static let longestName: Int = allCases.map(\.name.utf8.count).max() ?? 0
+    private static let byLength: [[(name: String, field: NumberField)]] = (0...longestName).map { length in
         allCases.filter { $0.name.utf8.count == length }.map { ($0.name, $0) }
     }
 

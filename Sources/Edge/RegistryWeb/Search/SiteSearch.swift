@@ -101,7 +101,7 @@ struct SiteSearch: Sendable {
                 }
             return Result(text: text, detail: detail, path: entry.path)
         }
-        return page.isComplete ? .complete(results) : .partial(results)
+        return Scanned(results, isComplete: page.isComplete)
     }
 
     /// States, postal codes, towns and rate centers, each leading to its available numbers.
