@@ -46,6 +46,7 @@ public final class Registry: Sendable {
     package let admissions: Admissions
     package let proposals: Proposals
     package let administration: AdministrationLog
+    package let log: Log
     public let deactivations: Deactivations
     /// The locations of postal codes.
     package let places: any PlaceDirectory
@@ -217,6 +218,16 @@ public final class Registry: Sendable {
             )
         )
         administration = AdministrationLog(records: records, cluster: cluster)
+        log = Log(
+            records: records,
+            numbers: numbers,
+            orders: orders,
+            blocks: blocks,
+            areaCodes: areaCodes,
+            ocns: ocns,
+            apiKeys: apiKeys,
+            accounts: accounts
+        )
     }
 
     /// Returns a registry for dry runs, which evaluates commands without writing records or sending notifications.

@@ -271,10 +271,10 @@ def tests(demo, person):
         assert len(entries) == 8 and entries[-1].location["y"] < 520, [entry.text for entry in entries]
         shown = page.driver.execute_script(
             "return [...document.querySelectorAll('#sidebar a')].filter(a => a.checkVisibility()).map(a => a.pathname)")
-        assert "/experiment" in shown and "/port-reversals" not in shown, shown
+        assert "/experiment" in shown and "/ports/new" not in shown, shown
         page.find("[aria-label='Pages under Ports']").click()
-        page.find("#sidebar [href='/port-reversals']").click()
-        page.shows("Port reversals")
+        page.find("#sidebar [href='/ports/new']").click()
+        page.find("main form[action='/ports/new']")
 
     @test("Escape, slash and tab do what keyboards do")
     def _():

@@ -9,6 +9,7 @@ public struct API: EndpointGroup {
     public let orders = OrderEndpoints()
     public let imports = ImportEndpoints()
     public let reports = ReportEndpoints()
+    public let log = LogEndpoints()
     public let changes = ChangeEndpoints()
     public let ports = PortEndpoints()
 

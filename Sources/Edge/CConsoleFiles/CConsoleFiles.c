@@ -171,6 +171,9 @@ static const cconsole_file files[] = {
     {"templates/demo-route.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/demo-route.mustache"
     , 0}},
+    {"templates/departure.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/departure.mustache"
+    , 0}},
     {"templates/disconnected.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/disconnected.mustache"
     , 0}},
@@ -408,8 +411,8 @@ static const cconsole_file files[] = {
     {"templates/port-timeline.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-timeline.mustache"
     , 0}},
-    {"templates/undo-release.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/undo-release.mustache"
+    {"templates/undo.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/undo.mustache"
     , 0}},
     {"templates/port-verdict.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-verdict.mustache"

@@ -92,6 +92,7 @@ public enum RegistryAPI {
             NumberController(registry: registry).routes,
             OrderController(registry: registry, configuration: configuration).routes,
             ReportController(registry: registry).routes,
+            LogController(registry: registry, configuration: configuration).routes,
             ChangeController(registry: registry, configuration: configuration).routes,
             SnapshotController(registry: registry, configuration: configuration).routes,
             BlockController(registry: registry).routes,

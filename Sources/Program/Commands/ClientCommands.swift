@@ -12,7 +12,10 @@ package enum ClientCommands {
                     BlockCommand.self, FieldCommand.self,
                 ]
             ),
-            CommandGroup(name: "History and reports", subcommands: [ReportCommand.self, ChangesCommand.self]),
+            CommandGroup(
+                name: "History and reports",
+                subcommands: [LogCommand.self, ReportCommand.self, ChangesCommand.self]
+            ),
             CommandGroup(
                 name: "Administration",
                 subcommands: [

@@ -23,7 +23,7 @@ extension NodeService {
             at: configuration.resolve(configuration.data, beside: path),
             expecting: (configuration.cluster, configuration.nodeID),
             indexRules: .registry(keyring),
-            isRead: { IndexPrefix(of: $0) != .address },
+            isRead: { !IndexPrefix.added.contains(IndexPrefix(of: $0)) },
             otherRows: { $0.charter.map(keyring.rowsOfMissingKeys) ?? [] },
             progress: progress
         )

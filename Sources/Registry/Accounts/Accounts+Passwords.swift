@@ -111,7 +111,7 @@ extension Accounts {
 extension Caller {
     /// The caller's login name; `nil` for API keys.
     package var logInName: LogInName? {
-        guard scopes == nil else { return nil }
+        guard keyID == nil else { return nil }
         return account.map { .account($0) } ?? number.map { .number($0) }
     }
 }

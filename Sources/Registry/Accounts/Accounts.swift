@@ -10,6 +10,7 @@ public struct AccountDraft: Hashable, Sendable {
     /// The customer that the account belongs to, if the account has the `customer` role.
     public var customer: CustomerID?
     public var isDisabled: Bool?
+    package var isReadOnly: Bool?
 
     /// Creates an empty draft.
     public init() {}
@@ -17,6 +18,7 @@ public struct AccountDraft: Hashable, Sendable {
     /// The draft's values, used to recognize a retry.
     fileprivate var values: [String?] {
         [name, role?.rawValue, ocn.map { $0?.description ?? "none" }, customer?.description, isDisabled?.description]
+            + (isReadOnly.map { ["\($0)"] } ?? [])
     }
 }
 
@@ -39,6 +41,7 @@ public struct Accounts: Sendable {
         _ draft: AccountDraft,
         _ request: RegistryRequest
     ) async throws(RequestFailure) -> Versioned<AccountRecord> {
+        try await prepare(for: draft, by: request.caller)
         do throws(RequestFailure) {
             return try await records.deciding(for: draft.ocn ?? nil) {
                 if request.caller.isBarred(from: draft.customer?.ocn) { throw Refusal.denied(.otherOCN) }
@@ -86,6 +89,7 @@ public struct Accounts: Sendable {
     ) async throws(RequestFailure) -> Versioned<AccountRecord> {
         let context = records.context(request.proposing)
         try refuse(denial(of: request.caller))
+        try await prepare(for: draft, by: request.caller)
         return try await records.deciding(for: draft.ocn ?? nil) {
             try await manage(mail, orPropose: .updateAccount(mail, draft), request) { current, version in
                 var put = self.put(mail, draft, over: current, context)
@@ -123,7 +127,8 @@ public struct Accounts: Sendable {
     {
         let givesAccess: @Sendable (AccountRecord?, AccountRecord) -> Bool = { old, new in
             guard let old, !old.isDisabled else { return !new.isDisabled }
-            return !new.isDisabled && ((old.role, old.ocn) != (new.role, new.ocn) || old.accessCode != new.accessCode)
+            let isWidened: Bool = (old.role, old.ocn) != (new.role, new.ocn) || old.isReadOnly && !new.isReadOnly
+            return !new.isDisabled && (isWidened || old.accessCode != new.accessCode)
         }
         return try await records.guardingAccess(command, by: caller, carrier: { $0.ocn }, givesAccess: givesAccess)
     }
@@ -138,7 +143,7 @@ public struct Accounts: Sendable {
         let customer = draft.customer ?? current?.customer
         let standard = role.isForAllCarriers ? nil : current?.ocn ?? customer?.ocn ?? context.caller.ocn
         let ocn = draft.ocn ?? standard
-        return PutAccount(
+        var put = PutAccount(
             context: context,
             mail: mail,
             name: draft.name?.unlessPlaceholder ?? current?.name ?? "",
@@ -148,6 +153,15 @@ public struct Accounts: Sendable {
             customer: customer,
             isDisabled: draft.isDisabled ?? current?.isDisabled ?? false
         )
+        put.isReadOnly = draft.isReadOnly
+        return put
+    }
+
+    /// The previous release would give a read-only login every right of its role.
+    private func prepare(for draft: AccountDraft, by caller: Caller) async throws(RequestFailure) {
+        guard draft.isReadOnly == true else { return }
+        try records.authorize(.manageAccounts, caller: caller, resource: .init(ocn: caller.ocn))
+        try await records.startUsing("read-only logins")
     }
 
     /// Removes a user's lost passkeys and ends all of that user's sessions.

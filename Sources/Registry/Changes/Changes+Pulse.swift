@@ -62,4 +62,17 @@ extension Changes {
             asOf: now
         )
     }
+
+    /// Returns a short stretch of the replication log. Large records can make it take several pages.
+    private func entries(after start: UInt64, through end: UInt64) async -> [FeedPage.Entry] {
+        var entries: [FeedPage.Entry] = []
+        var position = start
+        while position < end {
+            let page = await records.registers.changes(after: position, limit: Int(end - position))
+            entries += page.entries.prefix { $0.position <= end }
+            guard page.hasMore else { break }
+            position = page.next
+        }
+        return entries
+    }
 }

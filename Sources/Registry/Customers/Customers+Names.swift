@@ -104,7 +104,8 @@ extension Customers {
     }
 
     private func knowsNames(_ caller: Caller?, at ocn: OCN) -> Bool {
-        caller != nil && records.denial(of: .manageCustomers, caller: caller, resource: .init(ocn: ocn)) == nil
+        caller != nil
+            && records.denial(of: .manageCustomers, caller: caller?.readingCustomers, resource: .init(ocn: ocn)) == nil
     }
 
     /// Resolves many customer names to IDs, looking up each name only once.

@@ -64,7 +64,7 @@ public final class Customers: Sendable {
 
     /// Returns a customer from a quorum read.
     package func show(_ id: CustomerID, caller: Caller) async throws(RequestFailure) -> Versioned<CustomerRecord> {
-        try refuse(denial(of: caller, id))
+        try refuse(denial(of: caller.readingCustomers, id))
         let entry: Versioned<CustomerRecord> = try await records.existing(RegisterKeys.key(id)) { !$0.isRemoved }
         return entry.visible(to: caller)
     }
@@ -83,7 +83,7 @@ public final class Customers: Sendable {
         guard let ocn = ocn ?? caller.carrier else {
             throw .rejected(records.denial(of: .manageCustomers, caller: caller, resource: .common) ?? .notFound)
         }
-        try records.authorize(.manageCustomers, caller: caller, resource: .init(ocn: ocn))
+        try records.authorize(.manageCustomers, caller: caller.readingCustomers, resource: .init(ocn: ocn))
         try refuse(records.refusalOfPrivateData(of: ocn))
         let limit = max(1, min(limit, records.limits.pageSize))
         var page = Page<Versioned<CustomerRecord>, CustomerID>(items: [], next: nil, asOf: records.now)
@@ -115,7 +115,7 @@ public final class Customers: Sendable {
     /// Returns a customer's name and reference from the local replica, or `nil` unless the caller is the customer's
     /// carrier and this node can read them.
     package func known(_ id: CustomerID, caller: Caller) -> CustomerRecord? {
-        guard denial(of: caller, id) == nil, let record = local(id)?.record else { return nil }
+        guard denial(of: caller.readingCustomers, id) == nil, let record = local(id)?.record else { return nil }
         return record.name.isSealed ? nil : record
     }
 
@@ -137,8 +137,13 @@ public final class Customers: Sendable {
         _ window: HistoryWindow = .first,
         caller: Caller
     ) async throws(RequestFailure) -> RecordHistory {
-        try refuse(denial(of: caller, id))
-        return try await records.history(at: RegisterKeys.key(id), window, caller, as: .manageCustomers) {
+        try refuse(denial(of: caller.readingCustomers, id))
+        return try await records.history(
+            at: RegisterKeys.key(id),
+            window,
+            caller.readingCustomers,
+            as: .manageCustomers
+        ) {
             (_: CustomerRecord?) in
             .init(ocn: id.ocn, customer: id)
         }

@@ -5,9 +5,6 @@ import Replication
 /// A finished job is erased completely, because it stores its requester's address, its filters and the field values
 /// that it sets.
 extension Erasures {
-    /// How long a finished job's progress and results can be read.
-    private static let jobDays = 30
-
     /// Erases the jobs that ended at least 30 days ago.
     package var oldJobs: BackgroundTask {
         BackgroundTask(
@@ -17,7 +14,7 @@ extension Erasures {
             list: .sweep { [OrderJob.keyPrefix] },
             due: { [records] item in
                 guard let job = item.version.flatMap(records.endedJob) else { return nil }
-                return Due(since: job.updatedAt.adding(days: Self.jobDays), by: .everyNode)
+                return Due(since: job.updatedAt.adding(days: JobSummary.keptDays), by: .everyNode)
             },
             batch: { [self] items in
                 await eraseJobs(items.map(\.key), unlessHeld: nil, if: { _ in true }).reduce(into: [:]) {

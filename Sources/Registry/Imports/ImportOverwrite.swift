@@ -22,6 +22,9 @@ public struct ImportOverwrite: Sendable {
             + (isRelease ? [] : TableChange.custom(from: old, to: new, for: caller))
     }
 
+    /// Whether the number leaves its customer for another, or for none.
+    var isMove: Bool { !isRelease && changes.contains { $0.field == NumberField.customer.name && $0.old != nil } }
+
     /// How many values the row removes. An import can't set a secret, so a secret that changes is removed.
     var clearedCount: Int { isRelease ? 0 : changes.count { $0.new == nil || $0.isSecret } }
 }

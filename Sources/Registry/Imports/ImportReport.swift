@@ -24,6 +24,8 @@ public struct ImportReport: Sendable {
     /// How many of the changed rows are about disconnected numbers that are new to the registry, and start aging.
     package var aged = 0
     package var released: [TelephoneNumber] = []
+    /// How many numbers leave their customer without being released.
+    package var moved: Int = 0
     /// The ID by which an order can reclaim those numbers.
     package var releasedBy: RequestID?
     /// In a file that names customers, how many of its numbers in service end up without one.
@@ -54,7 +56,7 @@ public struct ImportReport: Sendable {
     /// Adds the report of other rows.
     package mutating func add(_ other: ImportReport) {
         if let more = other.routes { routes = routes ?? RouteImpact(); routes?.add(more) }
-        for count in [\Self.changed, \.unchanged, \.cleared, \.updated, \.aged, \.withoutCustomer] {
+        for count in [\Self.changed, \.unchanged, \.cleared, \.updated, \.aged, \.moved, \.withoutCustomer] {
             self[keyPath: count] += other[keyPath: count]
         }
         routeWarnings = RouteWarning.merged(routeWarnings + other.routeWarnings)
@@ -146,6 +148,7 @@ public struct ImportReport: Sendable {
         guard let overwrite else { return }
         overwrites.append(overwrite)
         cleared += overwrite.clearedCount
+        if overwrite.isMove { moved += 1 }
         if overwrite.isRelease { released.append(overwrite.number) } else { updated += 1 }
     }
 

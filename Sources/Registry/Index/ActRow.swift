@@ -56,13 +56,19 @@ struct ActRow {
         self.bytes = bytes
     }
 
-    init?(of key: RegisterKey, _ version: Version) {
-        guard let kind = Kind(key), let stamp = AdministratorStamp(content: version.content, isNumber: kind == .number)
-        else { return nil }
+    /// Returns `nil` for the kinds of records that no log covers.
+    static func stamp(of key: RegisterKey, _ version: Version) -> VersionStamp? {
+        Kind(key).flatMap { VersionStamp(content: version.content, isNumber: $0 == .number) }
+    }
+
+    init?(of key: RegisterKey, _ version: Version, _ stamp: VersionStamp) {
+        guard stamp.role == .systemAdministrator, !stamp.isByNode, let kind = Kind(key) else { return nil }
         var (key, carrier) = (key, stamp.carrier)
         switch kind {
         // Loading an inventory takes nothing from anybody, and must not cost a row for each record.
-        case .number: if version.number == 1, stamp.isAllocation { return nil }
+        case .number:
+            let additions: [Operation?] = [.allocateNumber, .reserveNumber, .importNumbers, .takeOverNumber]
+            if version.number == 1, additions.contains(stamp.operation) { return nil }
         case .customer: if version.number == 1 { return nil }
         case .block:
             // The new blocks of a list are one group, and the changes of holder that were ordered singly are another.
@@ -81,7 +87,7 @@ struct ActRow {
         bytes = [UInt8](unsafeUninitializedCapacity: head + length) { buffer, count in
             let row = UnsafeMutableRawBufferPointer(buffer)
             (row[0], row[1]) = (Self.prefix[0], kind.rawValue)
-            (row[2], row[3]) = (UInt8(truncatingIfNeeded: stamp.operation), version.number == 1 ? 1 : 0)
+            (row[2], row[3]) = (UInt8(truncatingIfNeeded: stamp.operationCode), version.number == 1 ? 1 : 0)
             row.storeBytes(of: Self.hour(of: stamp.time), toByteOffset: Self.hourPlace.lowerBound, as: UInt32.self)
             row.storeBytes(of: stamp.author.bigEndian, toByteOffset: Self.authorPlace.lowerBound, as: UInt32.self)
             row.storeBytes(of: carrier.bigEndian, toByteOffset: Self.authorPlace.upperBound, as: UInt32.self)
@@ -124,10 +130,10 @@ struct ActRow {
 
     /// Whether this is a version's row, or was until the version's author was erased.
     func lists(_ key: RegisterKey, _ version: Version) -> Bool {
-        guard var row = ActRow(of: key, version)?.bytes else { return false }
-        if AdministratorStamp(content: version.content, isNumber: false)?.isAuthorErased == true {
-            row[Self.authorPlace] = bytes[Self.authorPlace]
+        guard let stamp = Self.stamp(of: key, version), var row = ActRow(of: key, version, stamp)?.bytes else {
+            return false
         }
+        if stamp.isAuthorErased { row[Self.authorPlace] = bytes[Self.authorPlace] }
         return row == bytes
     }
 
@@ -143,5 +149,5 @@ struct ActRow {
         UInt32(lastHour - time.millisecondsSinceEpoch / hourLength).bigEndian
     }
 
-    private func number(at place: Range<Int>) -> UInt64 { bytes[place].reduce(0) { $0 << 8 | UInt64($1) } }
+    private func number(at place: Range<Int>) -> UInt64 { bytes[place].bigEndianValue }
 }

@@ -25,6 +25,8 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     case numberByReference = "i"
     /// `OCN code digits`: a number by its carrier's customer, whose ID has the code.
     case numberByCustomer = "f"
+    /// `OCN code digits`: the same for every version of the number, until an erasure removes its customer.
+    case customerHistory = "F"
     /// `hash digits`: a number with a shared PIN, by the last part of the PIN's hash.
     case numberByPIN = "ep"
     /// `hash digits`: a number by its subscriber's verified email address.
@@ -127,8 +129,12 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     /// `label "@" name 0 key`: a record by an email address that any of its versions has. See `forEachAddressRow`.
     case address = "u"
 
-    // MARK: The administration log
+    // MARK: The log
 
+    /// See `LogRow`: a change, or a whole job.
+    case logEntry = "L"
+    /// See `JobRecords`: a record that a job changed.
+    case jobRecord = "J"
     /// See `ActRow`: a version that a system administrator wrote. `AdministrationLog` removes the row after a year.
     case administrativeAct = "A"
 }
@@ -146,6 +152,9 @@ extension IndexPrefix {
         else { return nil }
         self = prefix
     }
+
+    /// The kinds that the previous release doesn't know, and so would never erase.
+    package static let added: Set<IndexPrefix?> = [.address, .customerHistory, .logEntry, .jobRecord]
 
     package var bytes: [UInt8] { Array(rawValue.utf8) }
 

@@ -26,5 +26,7 @@ extension RegistryIndex {
     }
 
     /// Whether a row says that something happened, and so stays when an erasure changes its version.
-    package static func outlivesErasure(_ row: [UInt8]) -> Bool { isNotice(row) || row.starts(with: ActRow.prefix) }
+    package static func outlivesErasure(_ row: [UInt8]) -> Bool {
+        isNotice(row) || [.administrativeAct, .logEntry, .jobRecord].contains(IndexPrefix(of: row))
+    }
 }

@@ -7,11 +7,10 @@ extension RegistryIndex {
 
     static func jobs(of owner: String) -> [UInt8] { IndexPrefix.job.row(owner) }
 
+    static func jobTime(_ start: Timestamp) -> [UInt8] { Array(Hexadecimal.padded(~start.millisecondsSinceEpoch).utf8) }
+
     static func jobRow(_ job: JobSummary, _ key: RegisterKey) -> [UInt8] {
-        let time = withUnsafeBytes(of: (~job.createdAt.millisecondsSinceEpoch).bigEndian) {
-            Hexadecimal.encode(Array($0))
-        }
-        return jobs(of: job.owner) + time.utf8 + key.text.utf8
+        jobs(of: job.owner) + jobTime(job.createdAt) + key.text.utf8
     }
 
     static func listedJob(_ row: [UInt8]) -> RegisterKey? {

@@ -11,7 +11,7 @@ import Wire
 /// and type, so a number whose reservation or aging period has expired still appears in its old state.
 public enum RegistryIndex {
     /// A node rebuilds an index that has another version. `IndexVersionTests` notices most changes that need a new one.
-    package static let version: Int = 1
+    package static let version: Int = 2
 
     private static let stop = UInt8(ascii: ".")
     /// The separator after a reference, which never contains a newline.
@@ -28,7 +28,9 @@ public enum RegistryIndex {
             for row in numberRows(of: listing, version) { row.withUnsafeBytes(body) }
             WordIndex.forEachRow(of: listing, body)
         }
-        ActRow(of: key, version)?.bytes.withUnsafeBytes(body)
+        guard let stamp = ActRow.stamp(of: key, version) else { return }
+        ActRow(of: key, version, stamp)?.bytes.withUnsafeBytes(body)
+        LogRow.forEach(of: key, version, stamp, body)
     }
 
     private static func recordRows(of key: RegisterKey, _ version: Version) -> [[UInt8]] {
@@ -91,7 +93,10 @@ public enum RegistryIndex {
             if let reference = record.reference?.unlessSealed {
                 rows.append(numbers(of: ocn, by: reference, digits: digits))
             }
-            if let customer = record.customer { rows.append(numbers(of: customer, digits: digits)) }
+            if let customer = record.customer {
+                let row: [UInt8] = numbers(of: customer, digits: digits)
+                rows += [row, everHeld(row)]
+            }
             if record.state != .assigned { rows.append(holdings(of: ocn, in: record.state, digits: digits)) }
         }
         if record.state != .assigned { rows.append(numbers(in: record.state, digits: digits)) }
@@ -114,7 +119,7 @@ public enum RegistryIndex {
     @Sendable
     public static func lastingRows(of rows: [[UInt8]]) -> [[UInt8]] {
         rows.compactMap { row in
-            if outlivesErasure(row) || IndexPrefix(of: row) == .address { return row }
+            if outlivesErasure(row) || [.address, .customerHistory].contains(IndexPrefix(of: row)) { return row }
             if let certificate = pastCertificate(row) { return certificate }
             if let kind = IndexPrefix(of: row), kind == .legalHold || kind == .updateLock {
                 return IndexPrefix.pastHold.bytes + row.dropFirst(kind.bytes.count)
@@ -165,6 +170,9 @@ public enum RegistryIndex {
     static func numbers(of ocn: OCN, by reference: String, digits: String) -> [UInt8] {
         row(.numberByReference, ocn, reference) + [lineEnd] + digits.utf8
     }
+
+    /// Turns a row or prefix of a customer's numbers into one that also covers its former numbers.
+    static func everHeld(_ row: [UInt8]) -> [UInt8] { IndexPrefix.customerHistory.bytes + row.dropFirst() }
 
     /// The prefix for an OCN's former numbers that start with `digits`.
     static func pastHoldings(of ocn: OCN, digits: String) -> [UInt8] { row(.pastHolding, ocn, digits) }

@@ -48,6 +48,17 @@ extension Numbers {
         return RecordHistory(entries: entries, flaw: part.flaw, next: part.next, asOf: records.now)
     }
 
+    /// Returns the version in which the caller lost a number, without its values, which are the next carrier's business.
+    func portOut(_ key: RegisterKey, version number: UInt64, for caller: Caller) async -> HistoryEntry? {
+        guard let version = await records.registers.history(key, number...number).first,
+            let record = NumberRecord(content: version.content), let losing = record.losingCarrier,
+            records.mayReadHistory(of: .init(ocn: losing), caller)
+        else { return nil }
+        var entry: HistoryEntry = entry(version, record, after: record, caller: caller)
+        entry.initiator = await Initiators(records: records).find(for: [record], reader: caller)[0]
+        return entry
+    }
+
     /// Whether a number has a history that the caller may read.
     package func hasHistory(_ number: TelephoneNumber, for caller: Caller) async -> Bool {
         guard records.registers.local(RegisterKeys.key(number)) != nil else { return false }
@@ -101,15 +112,27 @@ extension Numbers {
         after previous: NumberRecord?,
         caller: Caller
     ) -> HistoryEntry {
-        HistoryEntry(
+        let author: Provenance = records.visibleAuthor(of: record, to: caller)
+        return HistoryEntry(
             version: version.number,
-            provenance: records.visibleAuthor(of: record, to: caller),
+            provenance: author,
             changes: TableChange.between(previous, record, for: caller),
             hash: version.hash,
             base: version.base,
             erasure: HistoryErasure(version),
+            actorName: records.name(ofActor: author.actor, for: caller),
             portOutcome: PortOutcome(of: record)
         )
+    }
+}
+
+extension NumberRecord {
+    /// The operations whose versions can complete a port.
+    static let portingOperations: [Operation?] = [.requestPort, .approvePort, .completePort, .handOverNumber]
+
+    /// The carrier that lost the number in this very version, if any.
+    var losingCarrier: OCN? {
+        port?.state == .completed && Self.portingOperations.contains(provenance.operation) ? portedFrom : nil
     }
 }
 

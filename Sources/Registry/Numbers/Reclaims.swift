@@ -162,7 +162,7 @@ struct Reclaims {
 extension Orders {
     /// Counts the numbers that an order has just reclaimed without their erased data or their removed customer.
     package func partlyRestored(by order: Order, _ results: [OrderReport.Result]) -> Int {
-        guard order.operation == .reclaim else { return 0 }
+        guard order.operation == .reclaim || order.operation == .undo else { return 0 }
         return results.count {
             $0.isDone
                 && records.local(RegisterKeys.key($0.number), as: NumberRecord.self)?.record.isPartlyRestored == true

@@ -33,12 +33,3 @@ package struct ReleaseFilter: Hashable, Sendable {
             && (release.id == id || release.id.isPart(of: id))
     }
 }
-
-extension Order {
-    /// The order that reclaims what a request released.
-    package init(undoing release: RequestID) {
-        var query = HoldingsQuery(limit: 1)
-        query.release = ReleaseFilter(release)
-        self.init(operation: .reclaim, selection: .holdings(query))
-    }
-}

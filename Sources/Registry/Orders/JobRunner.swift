@@ -145,7 +145,10 @@ struct JobRunner {
             job.total = job.position
             return turn(&job, to: OrderJob.firstStep(job.isDryRun || job.isAllOrNothing))
         }
-        guard job.position < job.total else { return finishStep(&job) }
+        guard job.position < job.total else {
+            if case .job(let id) = job.selection, try await orders.undoCustomers(of: &job, undoing: id) { return }
+            return finishStep(&job)
+        }
         if case .matching(let query) = job.selection, job.step == .checking { return try await check(query, of: &job) }
 
         let results = try await results(of: &job)
@@ -188,6 +191,7 @@ struct JobRunner {
             return try await orders.orderMatching(order, query, count: count, job.request, part: part + 1).results
         case .matching, .holdings: numbers = try await orders.writtenPart(part, of: job) ?? []
         case .range: numbers = job.numbers(from: job.position, count: count)
+        case .job(let id): numbers = try await orders.nextNumbers(of: &job, undoing: id)
         }
         if job.step == .undoing {
             let outcomes = await orders.rollBack(numbers, of: order, notBefore: .epoch, job.request)

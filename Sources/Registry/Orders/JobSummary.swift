@@ -13,6 +13,7 @@ public struct JobSummary: Equatable, Sendable {
     public let actor: String
     /// The carrier of a job that a system administrator sees, if it is another's.
     package private(set) var carrier: OCN?
+    private var isForeign: Bool = false
     public let createdAt: Timestamp
     public package(set) var updatedAt: Timestamp
     public internal(set) var fields: [String] = []
@@ -40,6 +41,8 @@ public struct JobSummary: Equatable, Sendable {
     private(set) var company: String?
 
     package static let reasonLimit = 50
+    /// How long a finished job can be read and undone.
+    static let keptDays: Int = 30
     private static let tag = "job-summary 1"
 
     static func owner(_ caller: Caller) -> String { Hexadecimal.hash("jobs of \(caller.principal)", bytes: 8) }
@@ -55,6 +58,11 @@ public struct JobSummary: Equatable, Sendable {
 
     /// How many rows of an import have not been processed.
     package var remaining: Int? { importState.map { _ in max(total - position, 0) } }
+
+    /// Whether the job has ended with changes that its owner can undo.
+    package var isUndoable: Bool {
+        (importState?.isEnd ?? step.isEnd) && !isDryRun && done > 0 && importKind ?? .numbers == .numbers && !isForeign
+    }
 
     var isEndedPreview: Bool { isDryRun && step.isEnd }
 
@@ -84,10 +92,10 @@ extension JobSummary {
         updatedAt = now
     }
 
-    init(_ job: OrderJob) {
+    package init(_ job: OrderJob) {
         self.init(job.requestID, kind: job.operation.rawValue, by: job.caller, at: job.createdAt)
         (updatedAt, company) = (job.updatedAt, job.company)
-        carrier = job.isForeign ? job.caller.ocn : nil
+        (carrier, isForeign) = (job.isForeign ? job.caller.ocn : nil, job.isForeign)
         fields = job.changes.texts.map(\.name)
         (step, isBackground, isDryRun) = (job.step, true, job.isDryRun)
         (total, position) = (job.total, job.position)

@@ -6,7 +6,7 @@ extension Order {
     /// Whether the selection can include the numbers of any carrier, without naming them.
     package var spansCarriers: Bool {
         switch selection {
-        case .numbers, .matching: false
+        case .numbers, .matching, .job: false
         case .range, .block: operation != .allocate
         case .holdings(let query): query.ocn == nil
         }

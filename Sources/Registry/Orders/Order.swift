@@ -14,13 +14,15 @@ public struct Order: Sendable {
         case resume
         /// Undoes the release of aging numbers.
         case reclaim
+        /// Returns records to what they were before a job.
+        case undo
 
         /// The operation that the caller must be permitted to perform in order to use this action.
         var permission: Numbering.Operation {
             switch self {
             case .allocate: .allocateNumber
             case .release: .releaseNumber
-            case .update: .updateNumber
+            case .update, .undo: .updateNumber
             case .lock: .lockNumber
             case .unlock: .unlockNumber
             case .suspend: .suspendNumber
@@ -40,6 +42,8 @@ public struct Order: Sendable {
         /// The order applies to the held numbers that match a list query. This selection is available only for jobs,
         /// and cannot be used to allocate numbers.
         case holdings(HoldingsQuery)
+        /// What the job `undone` has changed. This selection is available only for jobs.
+        case job
     }
 
     public var operation: Operation
@@ -48,6 +52,8 @@ public struct Order: Sendable {
     public var ocn: OCN?
     /// The carriers of the author's company when it placed the order, if the order covers only those.
     var carriers: Set<OCN>?
+    /// The ID of the job to undo.
+    package var undone: RequestID?
     /// The field values for new or updated records.
     package var changes: NumberChanges
     /// The locks to set or remove, or `nil` for the lock that belongs to the caller's role.
@@ -92,6 +98,7 @@ public struct OrderReport: Sendable {
     public var results: [Result]
     /// Whose numbers a dry run would change, if a company's administrator asks.
     package var carriers: Set<OCN> = []
+    var startedAt: Timestamp = .epoch
 
     /// The result for one number.
     public struct Result: Sendable {
@@ -142,7 +149,7 @@ extension Order.Selection {
         case .numbers(let numbers): numbers.count
         case .range(_, let count), .matching(_, let count): count
         case .block(let block): block.size
-        case .holdings: nil
+        case .holdings, .job: nil
         }
     }
 
@@ -158,6 +165,7 @@ extension Order.Selection {
         case .matching(let query, _):
             for case .prefix(let start) in query.place.filters { return policy.plan(of: start) }
             return policy.plans.first { $0.has(.places) }
+        case .job: return home
         case .holdings(let query):
             guard let digits = query.digits, !digits.isEmpty else { return home }
             return TelephoneNumber(digits: digits).flatMap(policy.plan(of:))

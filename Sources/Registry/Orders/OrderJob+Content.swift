@@ -31,6 +31,8 @@ extension OrderJob {
         case .matching(let query):
             lines.add("matching", Self.text(query.place), Self.text(query.pattern))
             if case .all(let filters) = query.place { lines.add("places", filters.map(Self.text)) }
+        case .job(let id):
+            lines.add("undoes", id.text, Hexadecimal.encode(lastRow), "\(customers.done)", "\(customers.left)")
         case .holdings(let query): for filter in query.filters { lines.add("where", filter.name, filter.value) }
         }
         if let ocn { lines.add("ocn", ocn.description) }
@@ -119,6 +121,10 @@ extension OrderJob {
         }
         for kind in RouteWarning.Kind.allCases { warned[kind] = lines[kind.rawValue]?.first.flatMap { Int($0) } }
         partlyRestored = lines["partly-restored"]?.first.flatMap { Int($0) } ?? 0
+        if let undo = lines["undoes"], undo.count >= 4 {
+            lastRow = Hexadecimal.decode(undo[1]) ?? []
+            customers = CustomerCounts(done: Int(undo[2]) ?? 0, left: Int(undo[3]) ?? 0)
+        }
         quota = lines["quota"]?.first.flatMap { Int($0) } ?? 0
         selectedCustomer = lines["selected-customer"]?.first.flatMap { CustomerID($0) }
         newCustomer = lines["new-customer"]?.first.flatMap { CustomerID($0) }
@@ -160,6 +166,7 @@ extension OrderJob {
 
     private static func selection(_ lines: JobLines) -> Selection? {
         if let first = lines["range"]?.first { return TelephoneNumber(digits: first).map { .range(first: $0) } }
+        if let id = lines["undoes"]?.first { return RequestID(id).map { .job($0) } }
         let filters = lines.all("where")
         if !filters.isEmpty {
             return HoldingsQuery(filters: filters, limit: partSize).map { .holdings($0) }

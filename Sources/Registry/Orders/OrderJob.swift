@@ -41,6 +41,13 @@ public struct OrderJob: Equatable, Sendable {
         case range(first: TelephoneNumber)
         case matching(AvailableQuery)
         case holdings(HoldingsQuery)
+        case job(RequestID)
+    }
+
+    /// How many customers an undo has restored or removed, and how many it has left alone.
+    package struct CustomerCounts: Equatable, Sendable {
+        package var done: Int = 0
+        package var left: Int = 0
     }
 
     /// The number of results of each kind.
@@ -103,6 +110,9 @@ public struct OrderJob: Equatable, Sendable {
     var quota = 0
     /// How many numbers were reclaimed without their erased data or their removed customer.
     package internal(set) var partlyRestored: Int = 0
+    /// The last row of `JobRecords` that an undo has processed in this step.
+    var lastRow: [UInt8] = []
+    package internal(set) var customers = CustomerCounts()
     /// What a dry run would do to the calls of the numbers that it has checked.
     package var routes = RouteImpact()
     /// See `OrderReport.carriers`.
@@ -128,7 +138,7 @@ public struct OrderJob: Equatable, Sendable {
     /// Whether a partial result is rolled back. Only allocations can be rolled back.
     var isUndone: Bool { isAllOrNothing && operation == .allocate }
 
-    var request: RegistryRequest { RegistryRequest(id: requestID, caller: caller) }
+    var request: RegistryRequest { RegistryRequest(id: requestID, caller: caller).asJob(since: createdAt) }
 
     /// Returns the order for a subset of the job's numbers.
     func order(_ selection: Order.Selection) -> Order {
@@ -140,6 +150,7 @@ public struct OrderJob: Equatable, Sendable {
         )
         order.locks = locks
         order.isDryRun = step.isTrial
+        if case .job(let id) = self.selection { order.undone = id }
         // A release can have covered more carriers, and only the query tells whose release it was.
         if !wholeSelection.followsRelease { order.carriers = carriers }
         return order
@@ -150,6 +161,7 @@ public struct OrderJob: Equatable, Sendable {
         case .range(let first): .range(first: first, count: total)
         case .matching(let query): .matching(query, count: total)
         case .holdings(let query): .holdings(resolved(query))
+        case .job: .job
         }
     }
 

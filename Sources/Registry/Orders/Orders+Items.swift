@@ -148,6 +148,12 @@ extension Orders {
         case .unlock: return await items(.unlock(order.locks), numbers, context)
         case .suspend: return await items(.suspend, numbers, context)
         case .resume: return await items(.resume, numbers, context)
+        case .undo:
+            guard let id = order.undone else { throw .invalid("undoes", rule: "is required") }
+            try refuse(denial(of: order, to: request.caller))
+            let undos = Undos(id, request, self.numbers, isTrial: order.isDryRun || records.isDryRun)
+            guard let commands = try? await undos.commands(for: numbers) else { throw .unavailable(.noQuorum) }
+            return zip(numbers, commands).map { Item(number: $0, command: $1) }
         case .reclaim:
             let (ocn, isTrial) = (order.ocn ?? request.caller.ocn, order.isDryRun || records.isDryRun)
             let reclaims = Reclaims(numbers: self.numbers, context: context, ocn: ocn, isTrial: isTrial)
@@ -223,7 +229,13 @@ extension Order {
         case .holdings where operation == .allocate:
             let rule = "cannot be used to allocate numbers; use 'matching' to select available numbers"
             return FieldError(field: "where", value: "", rule: rule)
-        case .matching, .holdings, .numbers, .range, .block: break
+        case .job where operation != .undo:
+            return FieldError(field: "undoes", value: "", rule: "can be used only with the operation undo")
+        case _ where operation == .undo && undone == nil:
+            return FieldError(field: "undoes", value: "", rule: "must name the job to undo, in place of a selection")
+        case .job where isAllOrNothing:
+            return FieldError(field: "allOrNothing", value: "", rule: "can't be used to undo a job")
+        case .matching, .holdings, .numbers, .range, .block, .job: break
         }
         // An order gives every number the same values, so a placeholder was copied from another record.
         if let error = changes.errorOfPlaceholder { return error }
@@ -236,7 +248,7 @@ extension Order {
         case .update where changes == .none:
             return FieldError(field: "fields", value: "", rule: "must name at least one field to change")
         case .update: break
-        case .lock, .unlock, .suspend, .resume, .reclaim:
+        case .lock, .unlock, .suspend, .resume, .reclaim, .undo:
             guard changes == .none else {
                 return FieldError(field: "fields", value: "", rule: "can be used only to allocate or update numbers")
             }

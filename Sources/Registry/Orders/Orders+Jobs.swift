@@ -1,3 +1,4 @@
+import Algorithms
 import Numbering
 import Paxos
 import Replication
@@ -44,6 +45,10 @@ extension Orders {
     /// Finds the customers that an order names, and refuses it if it has a problem that would affect every number.
     private func resolve(_ order: Order, in job: inout OrderJob) async throws(RequestFailure) {
         if case .id(let id) = try await changes(of: order, [], job.request).customer { job.newCustomer = id }
+        if case .job(let id) = job.selection {
+            job.total = try await count(undoing: id, job.caller)
+            try await records.startUsing("jobs that undo another")
+        }
         guard case .holdings(var query) = job.selection else { return }
         try refuse(await numbers.refusalOfSearch(&query, caller: job.caller))
         if let release = query.release { try await requireEnd(of: release, job.caller) }
@@ -114,6 +119,11 @@ extension Orders {
             }
             try refuse(numbers.refusalOfListing(&query, caller: request.caller))
             (selection, total) = (.holdings(query), records.limits.jobSize)
+        case .job:
+            guard let id = order.undone, id != request.id, !request.id.isPart(of: id) else {
+                throw .invalid("undoes", rule: "must not be this request's own ID")
+            }
+            (selection, total) = (.job(id), 0)
         case .numbers(let numbers): throw .tooLarge(count: numbers.count, limit: records.limits.orderSize)
         }
         guard total <= records.limits.jobSize else { throw .tooLarge(count: total, limit: records.limits.jobSize) }
@@ -122,7 +132,7 @@ extension Orders {
         }
         switch order.operation {
         case .allocate: _ = try holder(order, request)
-        case .release, .update, .lock, .unlock, .suspend, .resume, .reclaim:
+        case .release, .update, .lock, .unlock, .suspend, .resume, .reclaim, .undo:
             try refuse(denial(of: order, to: request.caller))
         }
         return OrderJob(
@@ -139,7 +149,12 @@ extension Orders {
     func denial(of order: Order, to caller: Caller) -> Refusal? {
         if order.namedCarriers.contains(where: { caller.isBarred(from: $0) }) { return .denied(.otherOCN) }
         let resource = AuthorizationTable.Resource(ocn: caller.ocn, number: caller.number, customer: caller.customer)
-        return records.denial(of: order.operation.permission, caller: caller, resource: resource)
+        // An undo brings back what only a carrier's history shows.
+        let more: [Numbering.Operation] =
+            order.operation != .undo ? [] : [caller.role.isServed ? .listHoldings : .readHistory]
+        return ([order.operation.permission] + more).firstNonNil {
+            records.denial(of: $0, caller: caller, resource: resource)
+        }
     }
 
     /// Returns a job of the caller's carrier. A system administrator can see the progress of any job that it oversees.

@@ -28,6 +28,17 @@ extension Orders {
         return Page(items: others + jobs, next: next, asOf: records.now)
     }
 
+    /// Returns the caller's job that a version's mark names. A retry began later than its job.
+    func summary(of mark: JobMark, _ caller: Caller) async -> JobSummary? {
+        let prefix: [UInt8] = RegistryIndex.jobs(of: JobSummary.owner(caller))
+        let rows = await records.registers.scan(index: prefix, after: prefix + RegistryIndex.jobTime(mark.start)).first(
+            16
+        )
+        return rows.lazy.compactMap(RegistryIndex.listedJob)
+            .compactMap { self.records.registers.local($0).flatMap { JobSummary(content: $0.version.content) } }
+            .first { !$0.isDryRun && JobMark.digest($0.id, caller) == mark.digest }.map(noticingSilence)
+    }
+
     /// Counts the jobs of the caller's carrier, without previews.
     package func count(caller: Caller) async -> ListTotal {
         let prefix = RegistryIndex.jobs(of: JobSummary.owner(caller))
@@ -44,7 +55,7 @@ extension Orders {
     /// from a caller who may not place such an order for any number.
     public func note(_ order: Order, _ report: OrderReport, _ request: RegistryRequest) async {
         guard !order.isDryRun, report.results.count > 1, denial(of: order, to: request.caller) == nil else { return }
-        var job = JobSummary(request.id, kind: order.operation.rawValue, by: request.caller, at: records.now)
+        var job = JobSummary(request.id, kind: order.operation.rawValue, by: request.caller, at: report.startedAt)
         job.fields = order.changes.texts.map(\.name)
         job.step = OrderJob.Step(rawValue: report.state.rawValue) ?? .done
         (job.total, job.done, job.rejected) = (

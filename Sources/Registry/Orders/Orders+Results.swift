@@ -41,7 +41,7 @@ extension Orders {
         let numbers: [TelephoneNumber]
         switch job.selection {
         case .range: numbers = job.numbers(from: first, count: count)
-        case .matching, .holdings: numbers = planned(job, from: first, count: count)
+        case .matching, .holdings, .job: numbers = planned(job, from: first, count: count)
         }
         let results = try? await deciding(job.order(.numbers([])), numbers, job.request) { items in
             job.step.isTrial ? await dryRun(of: items) : items.map { known($0, isUndone: isUndone) }

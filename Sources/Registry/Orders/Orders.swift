@@ -27,7 +27,9 @@ public final class Orders: Sendable {
     /// returns the same result, because each number's record stores the request ID.
     package func place(_ order: Order, _ request: RegistryRequest) async throws(RequestFailure) -> OrderReport {
         if let error = order.flaw { throw .rejected(.field(error)) }
-        var report = try await run(order.limited(toCompanyOf: request.caller), request)
+        let start: Timestamp = records.now
+        var report = try await run(order.limited(toCompanyOf: request.caller), request.asJob(since: start))
+        report.startedAt = start
         if order.isDryRun || records.isDryRun {
             report.carriers = carriers(changedIn: report.results, by: request.caller)
             ChangePreview.current?.add(remarks: sentences(naming: report.carriers, to: request.caller))
@@ -52,7 +54,7 @@ public final class Orders: Sendable {
             let range = block.numbers
             let numbers = (range.lowerBound.value...range.upperBound.value).compactMap { TelephoneNumber(value: $0) }
             return try await carryOut(order, numbers, request)
-        case .holdings:
+        case .holdings, .job:
             throw .invalid("job", rule: "must be true when selecting numbers by filter")
         case .matching(let query, let count) where query.isConsecutive:
             return try await orderRun(order, query, count: count, request)

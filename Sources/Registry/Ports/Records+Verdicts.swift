@@ -21,7 +21,7 @@ extension Records {
 
     func mayCompare(_ caller: Caller, as losing: OCN?) -> Bool {
         caller.isCarrier(losing) && refusalOfPrivateData(of: losing) == nil
-            && denial(of: .manageCustomers, caller: caller, resource: .init(ocn: losing)) == nil
+            && denial(of: .manageCustomers, caller: caller.readingCustomers, resource: .init(ocn: losing)) == nil
     }
 
     private func localCustomer(_ id: CustomerID) -> CustomerRecord? {

@@ -37,7 +37,7 @@ struct ProposalArguments {
         draft.role = try optional("role", Role.init(rawValue:))
         draft.ocn = try removable("ocn") { OCN($0) }
         draft.customer = try optional("customer") { CustomerID($0) }
-        draft.isDisabled = try flag("disabled")
+        (draft.isDisabled, draft.isReadOnly) = (try flag("disabled"), try flag("readOnly"))
         return draft
     }
 }

@@ -122,7 +122,7 @@ enum ProposedChange: Sendable {
         [
             "mail": mail.text, "name": draft.name, "role": draft.role?.rawValue,
             "ocn": draft.ocn.map { $0?.description ?? "" }, "customer": draft.customer?.description,
-            "disabled": draft.isDisabled?.description,
+            "disabled": draft.isDisabled?.description, "readOnly": draft.isReadOnly?.description,
         ]
     }
 

@@ -105,7 +105,7 @@ extension AccountRecord: AuditedRecord {
         [
             ("mail", mail.text), ("name", name.orPlaceholder), ("role", role.rawValue), ("ocn", ocn?.description),
             ("customer", customer?.description), ("verified", isVerified ? "yes" : "no"),
-            ("disabled", isDisabled ? "yes" : "no"),
+            ("disabled", isDisabled ? "yes" : "no"), ("readOnly", isReadOnly ? "yes" : nil),
             ("wrongPasswords", "\(passwordAttempts.failures)"),
             ("lockedUntil", passwordAttempts.lockedUntil?.description),
             // Incrementing the session generation ends all earlier sessions.

@@ -13,6 +13,8 @@ public struct HistoryEntry: Sendable {
     public let erasure: HistoryErasure
     /// The user's action on a port order or a reversal that a node carried out with this version of a number.
     package internal(set) var initiator: Provenance?
+    /// The name of the person or API key that made the change, if the reader may know it.
+    package internal(set) var actorName: String?
     public internal(set) var portOutcome: PortOutcome?
 }
 

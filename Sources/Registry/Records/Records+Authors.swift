@@ -14,7 +14,7 @@ extension Records {
         await ask(for: [RegisterKeys.key(mail)])
         guard let account = tables.account(mail)?.record else { return author }
         var caller = Caller(role: account.role, ocn: account.ocn, actor: author.actor, customer: account.customer)
-        caller.credential.company = account.company
+        (caller.credential.company, caller.scopes) = (account.company, account.caller.scopes)
         return account.isDisabled ? nil : caller
     }
 
@@ -54,6 +54,15 @@ extension Records {
             return false
         }
         return author(named: record.provenance.actor).map { reader.isBarred(from: $0) } ?? true
+    }
+
+    /// Returns the name of a person or API key, if it belongs to the reader's carrier or the reader oversees it.
+    package func name(ofActor actor: String, for reader: Caller) -> String? {
+        guard let author = author(named: actor),
+            reader.role.isForAllCarriers ? !reader.isBarred(from: author) : reader.isCarrier(author.ocn)
+        else { return nil }
+        let key: String? = author.keyID.flatMap { tables.apiKey($0)?.record.name }
+        return (key ?? author.account.flatMap { tables.account($0)?.record.name })?.unlessSealed
     }
 
     /// Returns the API key or account that an actor names, even if it no longer works.

@@ -40,7 +40,8 @@ extension Records {
                     changes: Self.changes(from: previous, to: record),
                     hash: version.hash,
                     base: version.base,
-                    erasure: HistoryErasure(version)
+                    erasure: HistoryErasure(version),
+                    actorName: name(ofActor: shown.actor, for: caller)
                 )
             )
             previous = record

@@ -101,7 +101,7 @@ public final class Records: Sendable {
             node: node,
             expectedVersion: request.expectedVersion
         )
-        context.blinding = blinding(for: request.caller)
+        (context.blinding, context.job) = (blinding(for: request.caller), request.job)
         return context
     }
 

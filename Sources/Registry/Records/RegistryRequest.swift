@@ -11,6 +11,8 @@ public struct RegistryRequest: Hashable, Sendable {
     package var overridesHold = false
     /// Whether the request carries out a change that the member companies have approved.
     var isApproved = false
+    /// See `asJob`.
+    var job: JobMark?
 
     package init(id: RequestID, caller: Caller, expectedVersion: UInt64? = nil) {
         self.id = id

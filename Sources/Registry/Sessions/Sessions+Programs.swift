@@ -20,7 +20,7 @@ extension Sessions {
         in session: Identifier?,
         from origin: RequestOrigin
     ) async throws(RequestFailure) -> SessionToken {
-        guard let mail = request.caller.account, request.caller.scopes == nil else {
+        guard let mail = request.caller.account, request.caller.keyID == nil else {
             throw .rejected(.denied(.otherAccount))
         }
         guard challenge.utf8.count == 43 else {

@@ -31,7 +31,7 @@ extension ClassificationTests {
             "id port isWholeOrder cause state numbers skipped requestedBy requestedAt respondBy answeredBy",
         "CustomerRecord": "id isRemoved",
         "AccountRecord": """
-        role ocn customer isVerified isDisabled createdAt passwordAttempts sessionGeneration passwordResetAt
+        role ocn customer isVerified isDisabled isReadOnly createdAt passwordAttempts sessionGeneration passwordResetAt
         linkedCustomers company sponsor
         """,
         "SessionRecord":
@@ -50,7 +50,7 @@ extension ClassificationTests {
         "PolicyRecord": "settings",
         "Charter": "founder companies keys",
         "Proposal": "id request author company requestID createdAt approvals rejections state failure",
-        "Provenance": "time role node operation requestID source trailingAttempts boundary isResealed",
+        "Provenance": "time role node operation requestID source trailingAttempts boundary isResealed job",
     ]
 
     @Test("Every property that isn't public is either sealed in a shared cluster, or listed as leaking")

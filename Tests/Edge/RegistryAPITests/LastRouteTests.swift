@@ -171,6 +171,20 @@ struct LastRouteTests {
         #expect(try await [first, second].sorted() == [200, 422])
     }
 
+    @Test("Undoing the job that gave the number its address")
+    func undo() async throws {
+        try await api.must(.patch, "/v1/ocns/073H", as: telnyx, lrn)
+        try await api.must(.patch, path, as: telnyx, #"{"reachability": null}"#)
+        let job =
+            #"{"operation": "update", "numbers": ["+12127360001"], "fields": {"reachability": "sip:pbx.example"}}"#
+        try #require(try await api.ask(.post, "/v1/orders", as: telnyx, job, key: "job").status == 200)
+        try await api.must(.patch, "/v1/ocns/073H", as: telnyx, noLRN)
+        let undo = try await api.must(.post, "/v1/orders", as: telnyx, #"{"operation": "undo", "undoes": "job"}"#)
+        await api.core.registry.orders.waitForJobs()
+        let results = try await api.must(.get, "/v1/orders/\(undo["id"]?.string ?? "")", as: telnyx)
+        #expect(try await hasAddress() && results.text.contains("without a route"), "\(results.text)")
+    }
+
     @Test("Clearing a carrier's default LRN")
     func defaultLRN() async throws {
         try await api.must(.patch, "/v1/ocns/073H", as: telnyx, lrn)

@@ -10,7 +10,7 @@ import Testing
     /// Routes that are the last step of a task whose earlier step showed the node's dry run, or that ask a question
     /// of their own.
     private static let reviewed: Set<String> = [
-        "/proposals/{id}/approve", "/orders/{id}/undo",
+        "/proposals/{id}/approve", "/people/{mail}/disable", "/keys/{id}/adopt",
         "/numbers/actions", "/my-numbers/actions", "/orders/{id}/carry-out", "/orders/{id}/cancel",
         "/imports/{id}/confirm", "/imports/{id}/cancel", "/erase", "/mergers", "/policy", "/keys/{id}/revoke",
         "/ports/new",
@@ -20,7 +20,7 @@ import Testing
     /// Routes that only read, add, restore, or answer a request, and routes that take a password or a code.
     private static let harmless: Set<String> = [
         "/theme", "/lookup", "/find", "/import", "/import/upload", "/imports/{id}/preview", "/import/file",
-        "/erase/review", "/mergers/review", "/policy/review",
+        "/erase/review", "/mergers/review", "/policy/review", "/orders/{id}/undo",
         "/messages/test", "/experiment/race", "/experiment/cut",
         "/login", "/login/company", "/login/program", "/login/passkey", "/login/recovery", "/logout",
         "/logout-everywhere", "/forgot", "/register", "/me/password", "/me/passkeys", "/me/sessions/{id}/end",

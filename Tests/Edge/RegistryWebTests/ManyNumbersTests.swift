@@ -62,7 +62,10 @@ struct ManyNumbersTests {
         ]
         #expect(try await web.post("/numbers/actions", as: .carrier, fields).text.contains("/orders/oops/undo"))
         #expect(try await web.ask(.get, "/jobs", as: .carrier).text.contains("/orders/oops/undo"))
-        _ = try await web.endedJob(at: try #require(try await web.post("/orders/oops/undo", as: .carrier).location))
+        let preview = try #require(try await web.post("/orders/oops/undo", as: .carrier).location)
+        #expect(try await web.endedJob(at: preview).contains("Restore 2 numbers"))
+        #expect(try await state(web, "\(home)2122201001") == "aging")
+        _ = try await web.endedJob(at: try #require(try await web.post(preview + "/carry-out", as: .carrier).location))
         #expect(try await state(web, "\(home)2122201001") == "assigned")
     }
 

@@ -36,7 +36,8 @@ struct NavigationTests {
         "A page unfolds its entry alone, and is marked there",
         arguments: [
             ("/ports", "Ports", "/ports"), ("/ports?view=all&q=1", "Ports", "/ports"),
-            ("/ports/new", "Ports", "/ports/new"), ("/port-reversals", "Ports", "/port-reversals"),
+            ("/ports/new", "Ports", "/ports/new"), ("/port-reversals", "Ports", "/ports"),
+            ("/fields", "Settings", "/ocns/9104"),
             ("/jobs", "Numbers", "/jobs"), ("/numbers/+12122200123", "Numbers", "/numbers"),
             ("/reports/disconnected", "Reports", "/reports/disconnected"), ("/ocns/9104", "Settings", "/ocns/9104"),
         ]

@@ -89,7 +89,7 @@ struct PortWordingTests {
         #expect(reply.location == path && reply.notice.hasSuffix("0123 is now with Telnyx LLC."))
         #expect(try await page(path, as: .nobody).contains(#"Calls go to</h2><p class="cnam">Telnyx LLC"#))
         #expect(try await history(as: .systemAdministrator).first?.hasPrefix("Ported by") == true)
-        #expect(try await page("/activity").contains("<td>Ported</td>"))
+        #expect(try await page("/activity").contains("<strong>Ported</strong>"))
     }
 
     @Test("A number's page shows its LRN, and folds identifiers and versions away")

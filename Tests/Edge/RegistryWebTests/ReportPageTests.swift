@@ -77,16 +77,21 @@ struct ReportPageTests {
             let caller = index.isMultiple(of: 2) ? web.core.verizonCaller : web.core.telnyxCaller
             let number = RegistryFixture.number("+1212330\(1_000 + index)")
             let request = RegistryFixture.request("n\(index)", caller)
+            web.core.clock.advance(milliseconds: 1)
             _ = try await web.core.registry.numbers.allocate(number, to: nil, changes: .none, request)
         }
         var listed: [String] = []
         var path: String? = "/activity"
         while let current = path {
             let page = try await web.ask(.get, current, as: .carrier).text
-            listed += page.matches(of: /number-cell"><a href="\/numbers\/([+0-9]+)"/).map { String($0.1) }
-            path = page.firstMatch(of: /href="(\/activity\?cursor=\d+)/).map { String($0.1) }
+            listed += page.matches(of: /"mb-1"><a href="\/numbers\/([+0-9]+)"/).map { String($0.1) }
+            path = page.firstMatch(of: /href="(\/activity\?cursor=\w+)/).map { String($0.1) }
         }
-        #expect(listed == stride(from: 1_118, through: 1_000, by: -2).map { "+1212330\($0)" } + ["+12122200123"])
+        #expect(
+            Array(listed.prefix(61)) == stride(from: 1_118, through: 1_000, by: -2).map { "+1212330\($0)" } + [
+                "+12122200123"
+            ]
+        )
         #expect(try await web.ask(.get, "/activity?ocn=073H", as: .carrier).status == 403)
     }
 }

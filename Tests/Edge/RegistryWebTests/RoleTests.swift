@@ -80,7 +80,7 @@ struct RoleTests {
                 .customer, ["/my-numbers"],
                 ["/my-number\"", "/numbers\"", "/customers", "/jobs", "/blocks", "/cluster"]
             ),
-            (.carrier, ["/numbers\"", "/customers", "/jobs", "/cluster"], ["/people", "/outbox", "/my-number"]),
+            (.carrier, ["/numbers\"", "/customers", "/jobs"], ["/people", "/outbox", "/my-number"]),
             (.ocnManager, ["/numbers\"", "/people"], ["/outbox", "/area-codes"]),
             (.systemAdministrator, ["/people", "/area-codes", "/outbox", "/cluster"], ["/my-number"]),
         ]

@@ -37,10 +37,11 @@ struct BulkParityTests {
 
     @Test("Orders, jobs and their dry runs, for every role and operation", arguments: Situation.allCases)
     func orders(situation: Situation) async throws {
-        var numbers = try await prepare(3 * Actor.allCases.count * Order.Operation.allCases.count, situation)[...]
+        let operations = Order.Operation.allCases.filter { $0 != .undo }
+        var numbers = try await prepare(3 * Actor.allCases.count * operations.count, situation)[...]
         let dryRun = registry.dryRun()
         for actor in Actor.allCases {
-            for operation in Order.Operation.allCases {
+            for operation in operations {
                 let place: Comment = "\(operation) by \(actor)"
                 let (one, many, job) = (numbers.removeFirst(), numbers.removeFirst(), numbers.removeFirst())
                 let before = try await effect(on: many)
@@ -220,6 +221,7 @@ struct BulkParityTests {
             case .suspend: _ = try await numbers.suspend(number, request)
             case .resume: _ = try await numbers.resume(number, request)
             case .reclaim: _ = try await numbers.reclaim(number, for: RegistryFixture.verizon, request)
+            case .undo: Issue.record("Only a job can be undone.")
             }
             return "done"
         } catch {

@@ -99,7 +99,10 @@ struct CompanyNumberTests {
         let own = RegistryFixture.request("cleanup", try alpha.caller)
         _ = try await registry.orders.place(Order(operation: .release, selection: .numbers([0, 2].map(number))), own)
         _ = try await registry.numbers.release(number(1), RegistryFixture.request("cleanup", cluster.beta.caller))
-        try await finish(Order(undoing: own.id), alpha.request)
+        try await finish(
+            Order(operation: .reclaim, selection: .holdings(query { $0.release = ReleaseFilter(own.id) })),
+            alpha.request
+        )
         #expect(try await aging() == [])
         #expect(
             try await registry.numbers.list(query { $0.state = .aging }, caller: cluster.beta.caller).items.count == 1
@@ -202,8 +205,10 @@ struct CompanyNumberTests {
         let arrived = try await registry.numbers.history(of: number(1), caller: caller).entries
         #expect(arrived.count > 1 && !arrived.flatMap(\.changes).contains { ["notes", "tags"].contains($0.field) })
 
-        let activity = try await registry.changes.activity(of: nil, through: nil, limit: 50, caller: caller)
-        #expect(activity.items.map { line($0.record.number) }.sorted() == [0, 1, 2, 3, 5, 7])
+        let logged = try await registry.log.list(LogQuery(limit: 200), caller: caller).items.compactMap {
+            if case .number(let number) = $0.subject { line(number) } else { nil }
+        }
+        #expect(Set(logged).sorted() == [0, 1, 2, 3, 5, 7])
         let feed = try await registry.changes.list(from: .beginning, limit: 1_000, caller: caller).changes
         let attributed = feed.filter { $0.content.kind == .number && $0.showsActor }.map(\.content.key)
         #expect(attributed.sorted() == [1, 2, 3, 5, 7].map { number($0).description })

@@ -76,7 +76,7 @@ struct EnvelopeTests {
             return keyrings[0].indexRows(
                 of: RegisterKeys.key(id),
                 Version(number: 1, base: .none, content: content, hash: .none)
-            )
+            ).filter { IndexPrefix(of: $0) != .logEntry }
         }
         let plain = rows(name: "Acme", reference: "A-1")
         #expect(plain.count == 2)

@@ -25,7 +25,7 @@ struct SearchWordTests {
 
     private func rows(of record: NumberRecord) -> [String] {
         Keyring.empty.indexRows(of: RegisterKeys.key(record.number), version(of: record))
-            .map { String(decoding: $0, as: UTF8.self) }.filter { !$0.hasPrefix("u") }.sorted()
+            .map { String(decoding: $0, as: UTF8.self) }.filter { !["u", "L"].contains($0.first) }.sorted()
     }
 
     @Test("A number has one row for its carrier and one for each distinct word, except the country")

@@ -24,6 +24,7 @@ extension AccountRecord: WireRecord {
             Field(19, "linked_customers", repeated: \.linkedCustomers, .customerID),
             Field(20, "company", optional: \.company, .string),
             Field(21, "sponsor", optional: \.sponsor, .string),
+            Field(22, "is_read_only", \.isReadOnly, .flag),
         ]
     )
 

@@ -43,6 +43,7 @@ struct RecordHead {
         )
         resolved.trailingAttempts = provenance.trailingAttempts
         resolved.isResealed = provenance.isResealed
+        resolved.job = JobMark(age: provenance.jobAge, before: provenance.time, digest: provenance.jobDigest)
         return resolved
     }
 
@@ -67,6 +68,19 @@ struct ReadProvenance {
     var source: String?
     var trailingAttempts: UInt64 = 0
     var isResealed: Bool = false
+    var jobAge: Int64 = 0
+    var jobDigest: UInt64 = 0
+}
+
+extension JobMark {
+    /// Reads the stored form, in which a version outside a job has no digest.
+    init?(age: Int64, before time: Timestamp, digest: UInt64) {
+        let (start, overflow) = Int64(time.millisecondsSinceEpoch).subtractingReportingOverflow(age)
+        guard digest != 0, !overflow, (0...Int64(Timestamp.latest.millisecondsSinceEpoch)).contains(start) else {
+            return nil
+        }
+        self.init(start: Timestamp(millisecondsSinceEpoch: UInt64(start)), digest: digest)
+    }
 }
 
 /// A request in its encoded form, either on its own or in a record's list of recent requests.
@@ -113,6 +127,8 @@ extension ProtobufReader {
             case .bytes(8): provenance.source = try reader.string()
             case .varint(9): provenance.trailingAttempts = try reader.varint()
             case .varint(10): provenance.isResealed = try reader.flag()
+            case .varint(11): provenance.jobAge = try reader.zigZag()
+            case .fixed64(12): provenance.jobDigest = try reader.fixed64()
             default: try reader.skip(tag)
             }
         }

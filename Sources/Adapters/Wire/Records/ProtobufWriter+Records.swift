@@ -108,6 +108,11 @@ extension ProtobufWriter {
         optionalString(8, provenance.source)
         varint(9, provenance.trailingAttempts)
         flag(10, provenance.isResealed)
+        if let job = provenance.job {
+            // Timestamps fit in 48 bits, so the subtraction cannot overflow.
+            zigZag(11, Int64(provenance.time.millisecondsSinceEpoch) - Int64(job.start.millisecondsSinceEpoch))
+            fixed64(12, job.digest)
+        }
     }
 
     private mutating func write(_ entry: RequestRing.Entry, before present: Timestamp) {

@@ -83,7 +83,7 @@ package struct APIKeyRecord: RegistryRecord {
     /// Whether the account that owns the API key is still allowed to create such a key. The API key stops working if
     /// its owner loses that permission.
     package func isBacked(by owner: AccountRecord) -> Bool {
-        !owner.isDisabled && owner.role.mayGrant(role)
+        !owner.isDisabled && !owner.isReadOnly && owner.role.mayGrant(role)
             && (owner.role == .systemAdministrator || owner.ocn == ocn)
     }
 

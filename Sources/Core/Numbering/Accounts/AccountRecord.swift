@@ -22,6 +22,8 @@ package struct AccountRecord: LogInRecord {
     package var isVerified: Bool
     /// Whether the account is disabled. Disabling an account also disables its password, its sessions and its API keys.
     package var isDisabled: Bool
+    /// Whether a carrier's user has only `Operation.ofReadOnlyLogin`.
+    package var isReadOnly: Bool = false
     package var createdAt: Timestamp
 
     package var password: [UInt8]?
@@ -71,6 +73,7 @@ package struct AccountRecord: LogInRecord {
     /// The `Caller` value for requests from a user who is logged in to this account.
     package var caller: Caller {
         var caller = Caller(role: role, ocn: ocn, actor: mail.text, account: mail, customer: customer)
+        if isReadOnly { caller.scopes = Operation.ofReadOnlyLogin }
         caller.credential.passwordResetAt = passwordResetAt
         caller.credential.company = company
         caller.credential.linkedCustomers = Array(customers.dropFirst())

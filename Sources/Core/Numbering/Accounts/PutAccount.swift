@@ -13,6 +13,8 @@ package struct PutAccount: Sendable {
     /// The customer that the account belongs to, if the role is `customer`.
     package var customer: CustomerID?
     package var isDisabled: Bool
+    /// `nil` leaves it as it is, unless the account gets another role.
+    package var isReadOnly: Bool?
     /// The values that the client originally sent, or `nil` if this command was not built by merging the client's
     /// values with the current record.
     ///
@@ -71,7 +73,7 @@ package struct PutAccount: Sendable {
                 record.sessionGeneration &+= 1
                 record.accessCode = nil
             }
-            record.isDisabled = isDisabled
+            (record.isDisabled, record.isReadOnly) = (isDisabled, isReadOnly ?? (record.isReadOnly && role == .carrier))
             return .write(record)
         }
     }
@@ -91,6 +93,7 @@ package struct PutAccount: Sendable {
         // Add the customer only when it is set, so that requests without a customer have the same digest as in older
         // releases.
         if let customer { digest.combine(customer.description) }
+        if isReadOnly == true { digest.combine("read-only") }
         return digest
     }
 
@@ -107,6 +110,9 @@ package struct PutAccount: Sendable {
         }
         guard caller.role.mayAdminister(role) else {
             return .invalid("role", role.rawValue, "cannot be granted by this caller")
+        }
+        guard isReadOnly != true || role == .carrier else {
+            return .invalid("readOnly", "true", "applies only to the role carrier")
         }
         guard (ocn == nil) == role.isForAllCarriers else {
             return .invalid(
@@ -159,7 +165,7 @@ package struct PutAccount: Sendable {
     /// every other change can give a person new access and is therefore checked.
     private func refusalOfGranting(_ current: AccountRecord?) -> Refusal? {
         if let current, current.role == role, current.ocn == ocn, current.customer == customer,
-            isDisabled || !current.isDisabled
+            isDisabled || !current.isDisabled, isReadOnly != false || !current.isReadOnly
         {
             return nil
         }

@@ -13,7 +13,7 @@ package struct CustomerDraft: Hashable, Sendable {
         (self.name, self.reference, self.contact) = (name, .some(reference), .some(contact))
     }
 
-    init(_ record: CustomerRecord) {
+    package init(_ record: CustomerRecord) {
         self.init(name: record.name, reference: record.reference, contact: record.contact)
     }
 

@@ -9,6 +9,7 @@ package struct CommandContext: Hashable, Sendable {
     /// The version that the caller expects (HTTP `If-Match`): 0 for no record, or `nil` for any version.
     package var expectedVersion: UInt64?
     package var blinding: DigestBlinding?
+    package var job: JobMark?
 
     package init(
         requestID: RequestID,
@@ -130,6 +131,7 @@ package struct CommandContext: Hashable, Sendable {
             operation: operation,
             requestID: requestID
         )
+        provenance.job = job
         if isAttempt, let previous { provenance.trailingAttempts = previous.trailingAttempts &+ 1 }
         if let boundary = caller.boundary { provenance.boundary = boundary }
         return provenance

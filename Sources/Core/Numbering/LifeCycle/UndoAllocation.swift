@@ -37,14 +37,21 @@ package struct UndoAllocation: Sendable {
                 current.createdAt >= earliest
             else { throw .state(current.state) }
 
-            var record = current.emptied(id: current.id, gusi: gusi, state: .available, ocn: nil, at: current.createdAt)
-            // Otherwise, the number would count as ported when another carrier allocates it.
-            record.originalOCN = former?.originalOCN
-            if let former, former.effectiveState(at: context.now) == .reserved {
-                record = former
-                (record.gusi, record.requests) = (gusi, current.requests)
-            }
-            return .write(record)
+            return .write(current.unallocated(to: former, gusi: gusi, at: context.now))
         }
+    }
+}
+
+extension NumberRecord {
+    /// This number as it was before its allocation: available without aging, or still reserved.
+    func unallocated(to former: NumberRecord?, gusi: Identifier, at now: Timestamp) -> NumberRecord {
+        if var record = former, record.effectiveState(at: now) == .reserved {
+            (record.gusi, record.requests) = (gusi, requests)
+            return record
+        }
+        var record: NumberRecord = emptied(id: id, gusi: gusi, state: .available, ocn: nil, at: createdAt)
+        // Otherwise, the number would count as ported when another carrier allocates it.
+        record.originalOCN = former?.originalOCN
+        return record
     }
 }

@@ -10,7 +10,7 @@ public struct Timestamp: Hashable, Sendable {
     /// 9999-12-31T23:59:59.999Z, the last instant that RFC 3339 can represent.
     public static let latest = Timestamp(millisecondsSinceEpoch: .max)
 
-    static let millisecondsPerDay: UInt64 = 86_400_000
+    package static let millisecondsPerDay: UInt64 = 86_400_000
 
     /// Values after `latest` are clamped to `latest`.
     public init(millisecondsSinceEpoch: UInt64) {

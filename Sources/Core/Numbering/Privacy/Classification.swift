@@ -125,7 +125,7 @@ extension AccountRecord: ClassifiedRecord {
         [
             "mail", "name", "role", "ocn", "customer", "isVerified", "isDisabled", "createdAt", "passwordAttempts",
             "sessionGeneration", "passkeys", "recoveryCode", "providerName", "passwordResetAt", "linkedCustomers",
-            "company", "sponsor",
+            "company", "sponsor", "isReadOnly",
         ]
     )
     package static let secrets = ["password", "accessCode"]

@@ -61,7 +61,7 @@ package enum AuthorizationTable {
         resource: Resource
     ) throws(AuthorizationError) {
         guard caller.hasScope(operation) else {
-            throw .outsideScopes(operation)
+            throw caller.isReadOnly ? .readOnly : .outsideScopes(operation)
         }
         switch permission(for: operation, role: caller.role) {
         case .any:
@@ -237,6 +237,8 @@ package enum AuthorizationError: Error, Hashable, Sendable {
     case roleNotPermitted(Role, Operation)
     /// The operation is outside the API key's scopes.
     case outsideScopes(Operation)
+    /// The user's login can only read.
+    case readOnly
     /// The resource belongs to another carrier, or to no carrier.
     case otherOCN
     /// The number does not belong to the subscriber or customer.

@@ -25,8 +25,7 @@ extension Caller {
             ? String(actor.dropFirst(APIKeyRecord.actorPrefix.count)) : nil
     }
 
-    /// Whether the caller's scopes include an operation. Logged-in users have no scopes, so only their role limits
-    /// them.
+    /// Whether the caller's scopes include an operation. A logged-in user has none, unless it is read-only.
     package func hasScope(_ operation: Operation) -> Bool {
         guard let scopes, !scopes.contains(operation) else { return true }
         return switch operation {

@@ -12,6 +12,9 @@ extension API {
         public let createdAt = Member("createdAt", .time)
         public let expiresAt = Member("expiresAt", nullable: .time)
         public let revokedAt = Member("revokedAt", nullable: .time)
+        public let isStopped = Member(
+            "stopped", optional: .boolean,
+            "Present and true while the key is refused because its owner may not have it.")
         public let owner = Member("owner", nullable: .text)
         public let lastUsedAt = Member("lastUsedAt", nullable: .time)
         public let version = Member("version", .version)
@@ -40,7 +43,7 @@ extension API {
         )
     }
 
-    /// An API key that was created with a revoked key, directly or through other keys.
+    /// An API key that depends on a revoked key or a disabled account.
     public struct DescendantKey: ResponseBody {
         public static let shape = Shape(Self())
         public let id = Member("id", .text)
@@ -62,6 +65,9 @@ extension API {
     public struct APIKeyChange: RequestBody {
         public static let shape = Shape(Self())
         public let name = Member("name", optional: .text)
+        public let adopt = Member(
+            "adopt", optional: .boolean,
+            "Makes you the key's owner. It needs a login, and no other member in the request.")
         public let limits = APIKeyLimits()
     }
 

@@ -12,6 +12,14 @@ extension API {
         public let customer = Member("customer", nullable: .text)
         public let isVerified = Member("verified", .boolean)
         public let isDisabled = Member("disabled", .boolean)
+        public let isReadOnly = Member(
+            "readOnly", optional: .boolean, "Present and true for a login that can only read.")
+        public let apiKeys = Member(
+            "apiKeys", optional: .list(.object(DescendantKey.self)),
+            "When an account is disabled, its API keys, which stop working until somebody adopts them.")
+        public let hooks = Member(
+            "hooks", optional: .list(.text),
+            "When an account is disabled, the IDs of its webhooks, which keep getting events.")
         public let hasPassword = Member("hasPassword", .boolean)
         public let lockedUntil = Member("lockedUntil", nullable: .time)
         public let codeExpiresAt = Member(
@@ -41,6 +49,9 @@ extension API {
             "customer", optional: .accountCustomer, "The user's customer, for the customer role."
         )
         public let ocn = Member("ocn", clearable: .ocn, "The carrier that the user works for.")
+        public let isReadOnly = Member(
+            "readOnly", optional: .boolean,
+            "With the role carrier, the user can only read numbers, customers and ports.")
     }
 
     public struct AccountDraft: RequestBody {

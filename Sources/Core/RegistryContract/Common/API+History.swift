@@ -40,6 +40,7 @@ extension API {
         public let version = Member("version", .version)
         public let time = Member("time", .time)
         public let actor = Member("actor", .text)
+        public let actorName = Member("actorName", optional: .text, "The name of your own person or API key.")
         public let role = Member("role", .openChoice(Role.self))
         public let node = Member("node", .count)
         public let operation = Member("operation", .openChoice(Numbering.Operation.self))

@@ -24,6 +24,7 @@ extension API {
         public let keepCustomers = NumberImportQuery().keepCustomers
         public let keepReachability = NumberImportQuery().keepReachability
         public let correctCustomer = NumberImportQuery().correctCustomer
+        public let massChange = NumberImportQuery().massChange
         public let blankCells = NumberImportQuery().blankCells
         public let ported = MigrationQuery().ported
         public let layout = BlockImportQuery().layout
@@ -99,6 +100,9 @@ extension API {
         )
         public let correctCustomer = Member(
             "correctCustomer", optional: .boolean, "A change of customer corrects the record, and is no disconnection.")
+        public let massChange = Member(
+            "massChange", optional: .boolean,
+            "Expect over a fifth of the rows, and over 20, to release their numbers or move them to other customers.")
         public let blankCells = Member(
             "blankCells", .choice(BlankCells.self), default: .clear,
             "Whether a blank cell clears the number's stored value or keeps it."

@@ -23,6 +23,7 @@ extension API {
         public let remaining = Member(
             "remaining", optional: .count, "How many rows of an import have not been processed."
         )
+        public let undo = OrderJob().undo
         public let actor = Member("actor", .text, "The account or API key that started the job.")
         public let createdAt = Member("createdAt", .time)
         public let updatedAt = Member("updatedAt", .time)

@@ -2,15 +2,15 @@ import Formats
 import Numbering
 
 extension API {
-    /// A bulk operation. Exactly one of `numbers`, `range`, `block`, `matching` and `where` selects the numbers.
+    /// A bulk operation. Exactly one of `numbers`, `range`, `block`, `matching`, `where` and `undoes` selects the numbers.
     public struct Order: RequestBody {
         @nonexhaustive(warn)
         public enum Operation: String, CaseIterable, Sendable {
-            case allocate, release, update, lock, unlock, suspend, resume, reclaim
+            case allocate, release, update, lock, unlock, suspend, resume, reclaim, undo
         }
 
         public static let shape = Shape(
-            Self(), rules: .exactlyOne(of: "numbers", "range", "block", "matching", "where"))
+            Self(), rules: .exactlyOne(of: "numbers", "range", "block", "matching", "where", "undoes"))
         /// The most numbers that `numbers` can list.
         public static let maximumListed = 10_000
         /// The most numbers that a background job can have.
@@ -19,7 +19,7 @@ extension API {
         public let operation = Member("operation", .choice(Operation.self))
         public let numbers = Member(
             "numbers", optional: .list(.text).stating("maxItems", .number("\(maximumListed)")), refusesNull: true,
-            "A list of numbers. Give exactly one of numbers, range, block, matching and where."
+            "A list of numbers. Give exactly one of numbers, range, block, matching, where and undoes."
         )
         public let range = Member("range", optional: .object(OrderRange.self), refusesNull: true)
         public let block = Member("block", optional: .blockInput, refusesNull: true)
@@ -29,6 +29,9 @@ extension API {
         )
         public let held = Member(
             "where", optional: .object(NumberFilters.self), refusesNull: true, "Select from a carrier's numbers."
+        )
+        public let undoes = Member(
+            "undoes", optional: .text, refusesNull: true, "With the operation undo, the ID of an order or import."
         )
         public let ocn = ForCarrier().ocn
         public let fields = Member("fields", optional: .object(NumberFields.self).validatedByHandler)
@@ -108,7 +111,10 @@ extension API {
             "carriers", optional: .list(.ocn),
             "In an administrator's dry run in a shared cluster, the carriers whose numbers would change.")
         public let undo = Member(
-            "undo", optional: .object(OrderUndo.self), "After a release, the order that reclaims its numbers.")
+            "undo", optional: .object(OrderUndo.self), "The order that undoes this one, or reclaims what it released.")
+        public let customers = Member(
+            "customers", optional: .object(UndoneCustomers.self), "In the undo of an import that changed or added some."
+        )
         public let warnings = Member.warnings
         public let node = Member("node", .count)
         public let createdAt = Member("createdAt", .time)
@@ -117,11 +123,18 @@ extension API {
         public let next = Member.next
     }
 
-    /// The body of the order that undoes a release.
+    /// The body of the order that undoes another.
     public struct OrderUndo: ResponseBody {
         public static let shape = Shape(Self())
         public let operation = Member("operation", .text)
-        public let held = Member("where", .object(ReleasedNumbers.self))
+        public let held = Member("where", optional: .object(ReleasedNumbers.self), "After a release.")
+        public let undoes = Member("undoes", optional: .text, "After any other order.")
+    }
+
+    public struct UndoneCustomers: ResponseBody {
+        public static let shape = Shape(Self())
+        public let done = Member("done", .count, "How many were restored or removed, or at most would be in a dry run.")
+        public let left = Member("left", .count, "How many have changed again since, or are still in use.")
     }
 
     public struct ReleasedNumbers: ResponseBody {

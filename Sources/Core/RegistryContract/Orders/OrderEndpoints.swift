@@ -3,9 +3,12 @@ import Numbering
 /// The endpoints for bulk jobs and imports.
 public struct OrderEndpoints: EndpointGroup {
     public let place = Endpoint<Void, API.Order, API.OrderResponse>(
-        .post, "/v1/orders", "Allocate, update or release numbers in bulk", [.bulk, .preview], statuses: [200, 202],
+        .post, "/v1/orders", "Allocate, update or release numbers in bulk, or undo a job", [.bulk, .preview],
+        statuses: [200, 202],
         responseHeaders: ["Location": "The path of the background job, if the status is 202."],
-        problems: [.number, .orderTooLarge], scope: orderScope.and(.listHoldings, "to select numbers with `where`")
+        problems: [.number, .orderTooLarge],
+        scope: orderScope.and(.listHoldings, "to select numbers with `where`")
+            .and(.readHistory, "to undo a job, which also needs the scopes of the changes that it makes")
     )
     public let list = Endpoint<Void, API.PageQuery, API.Page<API.JobSummary>>(
         .get, "/v1/orders", "List the orders and imports of the last 30 days", scope: .needs(.importNumbers)
@@ -34,7 +37,7 @@ public struct OrderEndpoints: EndpointGroup {
     )
 
     private static let orderScope: ScopeRule = .depends(.allocateNumber, "if the order allocates")
-        .and(.updateNumber, "if the order updates")
+        .and(.updateNumber, "if the order updates or undoes")
         .and(.releaseNumber, "if the order releases")
         .and(.lockNumber, "if the order locks")
         .and(.unlockNumber, "if the order unlocks")

@@ -1,3 +1,4 @@
+import Formats
 import HTTPTypes
 import Numbering
 import Registry
@@ -23,12 +24,18 @@ struct APIKeyController: Controller {
 
     private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) throws -> Reply<API.Page<API.APIKey>> {
         let all = try apiKeys.list(visibleTo: try call.identifiedCaller())
-        return Reply(sorted: all, by: \.record.id, query, asOf: records.now) { Model<API.APIKey>($0) }
+        return Reply(sorted: all, by: \.record.id, query, asOf: records.now) { model($0) }
     }
 
     private func show(_ call: APIRequest) throws -> Reply<API.APIKey> {
         let entry = try apiKeys.show(try call.parameter("id"), visibleTo: try call.identifiedCaller())
-        return Reply(Model(entry), version: entry.version)
+        return Reply(model(entry), version: entry.version)
+    }
+
+    private func model(_ entry: Versioned<APIKeyRecord>) -> Model<API.APIKey> {
+        var key = Model<API.APIKey>(entry)
+        if apiKeys.isStopped(entry.record) { key.isStopped = true }
+        return key
     }
 
     private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws -> Reply<API.History> {
@@ -60,6 +67,10 @@ struct APIKeyController: Controller {
     }
 
     private func update(_ call: APIRequest, _ body: Model<API.APIKeyChange>) async throws -> Reply<API.APIKey> {
+        if body.adopt == true {
+            guard body.json.members?.count == 1 else { throw Problem.field("adopt", "must be the only member") }
+            return Reply(try await apiKeys.adopt(try call.parameter("id"), try call.command()), model)
+        }
         let entry = try await apiKeys.change(
             try call.parameter("id"),
             name: body.name,
@@ -67,7 +78,7 @@ struct APIKeyController: Controller {
             expiresAt: body.limits.expiresAt.map(\.value),
             try call.command()
         )
-        return Reply(entry) { Model($0) }
+        return Reply(entry, model)
     }
 
     private func revoke(_ call: APIRequest, keepingKeys: Bool) async throws -> Reply<API.APIKey> {
@@ -96,7 +107,7 @@ struct APIKeyController: Controller {
 }
 
 extension Model<API.DescendantKey> {
-    fileprivate init(descendant record: APIKeyRecord) {
+    init(descendant record: APIKeyRecord) {
         self.init {
             $0.id = record.id
             $0.name = record.name.orPlaceholder

@@ -46,7 +46,15 @@ struct AccountController: Controller {
 
     private func update(_ call: APIRequest, _ body: Model<API.AccountChange>) async throws -> Reply<API.Account> {
         let draft = Self.draft(body.fields, isDisabled: body.isDisabled)
-        return Reply(try await accounts.change(try call.mail(), draft, try call.command()), model)
+        let (mail, command) = (try call.mail(), try call.command())
+        return Reply(try await accounts.change(mail, draft, command)) { entry in
+            var account: Model<API.Account> = model(entry)
+            guard body.isDisabled == true else { return account }
+            let (keys, hooks) = registry.belongings(of: mail, visibleTo: command.caller)
+            if !keys.isEmpty { account.apiKeys = keys.prefix(records.limits.pageSize).map { Model(descendant: $0) } }
+            if !hooks.isEmpty { account.hooks = hooks.map(\.id) }
+            return account
+        }
     }
 
     private func set(_ call: APIRequest, isDisabled: Bool) async throws -> Reply<API.Account> {
@@ -67,7 +75,7 @@ struct AccountController: Controller {
         draft.role = fields.role
         draft.customer = fields.customer
         draft.ocn = fields.ocn.map(\.value)
-        draft.isDisabled = isDisabled
+        (draft.isDisabled, draft.isReadOnly) = (isDisabled, fields.isReadOnly)
         return draft
     }
 
@@ -90,6 +98,7 @@ extension Model<API.Account> {
             $0.customer = record.customer?.description
             $0.isVerified = record.isVerified
             $0.isDisabled = record.isDisabled
+            $0.isReadOnly = record.isReadOnly ? true : nil
             $0.hasPassword = record.password != nil
             $0.lockedUntil = record.passwordAttempts.lockOut(at: now)
             $0.codeExpiresAt = record.accessCode.flatMap { $0.isUsable(at: now) ? $0.expiresAt : nil }

@@ -17,7 +17,7 @@ extension Reply<API.History> {
     ) {
         self.init {
             identify(&$0)
-            $0.items = history.entries.map(Self.model)
+            $0.items = history.entries.map { Model<API.HistoryVersion>($0) }
             $0.next = history.next.map { "\($0)" }
             $0.asOf = history.asOf
             guard query.verify else { return }
@@ -26,12 +26,24 @@ extension Reply<API.History> {
         }
     }
 
-    private static func model(_ entry: HistoryEntry) -> Model<API.HistoryVersion> {
+    private static func sentence(_ flaw: HistoryFlaw) -> String {
+        switch flaw {
+        case .missing(let version): "version \(version) is missing: none of the queried nodes has it"
+        case .wrongHash(let version): "version \(version) does not match its hash"
+        case .brokenChain(let version): "version \(version) does not link to the previous version"
+        case .unreadable(let version): "version \(version) cannot be read by this node"
+        }
+    }
+}
+
+extension Model<API.HistoryVersion> {
+    init(_ entry: HistoryEntry) {
         let provenance = entry.provenance
-        return Model {
+        self.init {
             $0.version = entry.version
             $0.time = provenance.time
             $0.actor = provenance.actor
+            $0.actorName = entry.actorName
             $0.role = provenance.role
             $0.node = Int(provenance.node)
             $0.operation = provenance.operation
@@ -43,21 +55,21 @@ extension Reply<API.History> {
             if provenance.trailingAttempts > 0 { $0.attempt = true }
             if provenance.isResealed { $0.sealing = true }
             $0.changes = entry.changes.map { change in
-                Model {
+                Model<API.HistoryChange> {
                     $0.field = change.field
                     $0.old = change.old
                     $0.new = change.new
                 }
             }
             if !entry.erasure.removed.isEmpty { $0.erased = entry.erasure.removed.map { $0 } }
-            if !entry.erasure.ordered.isEmpty { $0.erases = entry.erasure.ordered.map(model) }
-            $0.hash = text(entry.hash)
-            $0.previousHash = entry.base == .none ? nil : text(entry.base)
+            if !entry.erasure.ordered.isEmpty { $0.erases = entry.erasure.ordered.map(Self.model) }
+            $0.hash = Self.text(entry.hash)
+            $0.previousHash = entry.base == .none ? nil : Self.text(entry.base)
         }
     }
 
     private static func model(_ rule: ErasureRule) -> Model<API.HistoryErasure> {
-        Model {
+        Model<API.HistoryErasure> {
             $0.data = rule.subject
             $0.throughVersion = rule.through
             $0.ocn = rule.carrier
@@ -67,14 +79,5 @@ extension Reply<API.History> {
     /// Formats a hash as 32 hexadecimal digits.
     private static func text(_ hash: ValueHash) -> String {
         Hexadecimal.padded(hash.high) + Hexadecimal.padded(hash.low)
-    }
-
-    private static func sentence(_ flaw: HistoryFlaw) -> String {
-        switch flaw {
-        case .missing(let version): "version \(version) is missing: none of the queried nodes has it"
-        case .wrongHash(let version): "version \(version) does not match its hash"
-        case .brokenChain(let version): "version \(version) does not link to the previous version"
-        case .unreadable(let version): "version \(version) cannot be read by this node"
-        }
     }
 }

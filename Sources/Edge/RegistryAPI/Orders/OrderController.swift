@@ -21,7 +21,7 @@ struct OrderController: Controller {
         let command = try call.command()
         var unread: [Unread] = []
         var order = Order(operation: Order.Operation(body.operation), selection: try selection(body, unread: &unread))
-        order.ocn = body.ocn
+        (order.ocn, order.undone) = (body.ocn, body.undoes.flatMap { Numbering.RequestID($0) })
         if body[json: \.ocn] == .null, command.caller.role == .systemAdministrator, order.spansCarriers {
             let whose = command.caller.boundary == nil ? "every carrier's" : "your company's"
             throw Problem.field("ocn", "must not be null; omit it to change \(whose) numbers")
@@ -56,7 +56,7 @@ struct OrderController: Controller {
         case .range(_, let count), .matching(_, let count): count <= records.limits.orderSize
         case .numbers, .block: true
         // A filter can match any quantity of numbers, and the count is unknown until they are listed.
-        case .holdings: false
+        case .holdings, .job: false
         }
     }
 
@@ -166,10 +166,11 @@ struct OrderController: Controller {
                 .holdings(try HoldingsQuery(filters, configuration, limit: records.limits.pageSize, path: "where."))
             )
         }
+        if body.undoes != nil { selections.append(.job) }
         guard selections.count == 1 else {
             throw Problem.field(
                 "numbers",
-                "or range, block, matching or where is required, and only one of them is allowed"
+                "or range, block, matching, where or undoes is required, and only one of them is allowed"
             )
         }
         return selections[0]
@@ -204,7 +205,7 @@ struct OrderController: Controller {
             $0.id = command.id.text
             $0[text: \.state] = report.state.rawValue
             $0.counts = counts.model
-            $0.undo = Model(order.operation, command.id, done: counts.done)
+            $0.undo = counts.done > 0 ? Model(kind: order.operation.rawValue, command.id) : nil
             $0.warnings = ReclaimWarning(partlyRestored: orders.partlyRestored(by: order, report.results)).map {
                 [$0.model]
             }
@@ -235,6 +236,7 @@ extension Order.Operation {
         case .suspend: self = .suspend
         case .resume: self = .resume
         case .reclaim: self = .reclaim
+        case .undo: self = .undo
         }
     }
 }

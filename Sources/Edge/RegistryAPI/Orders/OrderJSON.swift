@@ -55,7 +55,10 @@ extension Model<API.OrderJob> {
             $0[text: \.state] = job.step.rawValue
             $0.isCancelled = job.isCancelled
             $0.problem = job.problem
-            $0.undo = job.isForeign ? nil : .init(job.operation, job.requestID, done: counts.done)
+            $0.undo = job.isForeign || counts.done == 0 ? nil : .init(kind: job.operation.rawValue, job.requestID)
+            if job.customers.done + job.customers.left > 0 {
+                $0.customers = .init { ($0.done, $0.left) = (job.customers.done, job.customers.left) }
+            }
             $0.warnings = ReclaimWarning(partlyRestored: job.partlyRestored).map { [$0.model] }
             $0.routes = job.isDryRun || job.countsRoutes ? .init(job.routes) : nil
             $0.carriers = job.changedCarriers.isEmpty ? nil : job.changedCarriers.sorted()
@@ -73,11 +76,11 @@ extension Model<API.OrderJob> {
 }
 
 extension Model<API.OrderUndo> {
-    init?(_ operation: Order.Operation, _ id: RequestID, done: Int) {
-        guard operation == .release, done > 0 else { return nil }
+    init(kind: String, _ id: RequestID) {
+        let isRelease: Bool = kind == Order.Operation.release.rawValue
         self.init {
-            $0.operation = Order.Operation.reclaim.rawValue
-            $0.held = .init { $0.releasedBy = id.text }
+            $0.operation = (isRelease ? Order.Operation.reclaim : .undo).rawValue
+            if isRelease { $0.held = .init { $0.releasedBy = id.text } } else { $0.undoes = id.text }
         }
     }
 }
@@ -100,6 +103,7 @@ extension Model<API.JobSummary> {
             $0.done = job.done
             $0.rejected = job.rejected
             $0.remaining = job.remaining
+            $0.undo = job.isUndoable ? .init(kind: job.kind, job.id) : nil
             $0.actor = job.actor
             $0.ocn = job.carrier
             $0.createdAt = job.createdAt

@@ -106,7 +106,7 @@ struct SessionController: Controller {
             $0.company = caller.ocn.flatMap(tables.company)
             $0.account = caller.account?.text
             $0.name =
-                caller.scopes == nil ? caller.account.flatMap { tables.account($0)?.record.name.orPlaceholder } : nil
+                caller.keyID == nil ? caller.account.flatMap { tables.account($0)?.record.name.orPlaceholder } : nil
             $0.number = caller.number
             $0.customer = caller.customer?.description
             $0.scopes = caller.scopes.map { Array($0) }

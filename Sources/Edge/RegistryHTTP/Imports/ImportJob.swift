@@ -24,8 +24,8 @@ package final class ImportJob: Sendable {
     private let state: Mutex<State>
 
     init(_ file: ScratchFile, digest: Int, _ settings: ImportSettings, _ request: RegistryRequest, _ records: Records) {
-        (self.request, self.settings, self.digest) = (request, settings, digest)
         var summary = JobSummary(request.id, kind: settings.kind.jobName, by: request.caller, at: records.now)
+        (self.request, self.settings, self.digest) = (request.asJob(since: summary.createdAt), settings, digest)
         (summary.importState, summary.isDryRun) = (.waiting, settings.isDryRun)
         (summary.file, summary.node) = (settings.query.name, records.node)
         state = Mutex(State(summary: summary, file: file))

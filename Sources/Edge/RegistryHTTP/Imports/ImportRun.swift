@@ -32,6 +32,7 @@ struct ImportRun {
     private static let partBytes: Int = 8 << 20
 
     private var limits: ImportJobs.Limits { configuration.imports.limits }
+    private var retryTimeout: Duration { job.settings.isAwaited ? .zero : limits.retryTimeout }
 
     /// Throws a `Problem`, or any error once the job is to stop.
     mutating func run() async throws {
@@ -84,6 +85,9 @@ struct ImportRun {
             throw Problem(reading: error, as: List.self, usualEncoding: List.vocabulary(base).usualEncoding)
         }
         guard !Reading.isAbandoned else { throw CancellationError() }
+        if let trial = importer.trial, MassChange.isPossible(in: job.summary.total) {
+            try await refuseMassChange(table, trial)
+        }
         job.update { $0.importState = .working }
         try await importer.begin(&outcome)
         try await apply(table, importer)
@@ -158,13 +162,50 @@ struct ImportRun {
         return importer
     }
 
+    /// Tries a sample of the rows, and all of them only if that leaves a doubt.
+    private func refuseMassChange<Importer: RowImporter>(_ table: ImportTable<Importer.List>, _ trial: Importer)
+        async throws
+    {
+        func count(oneIn share: Int) async throws -> MassChange {
+            var (reader, change, isOver) = (try table.reader(), MassChange(), false)
+            while !isOver {
+                var records: [CSVRecord] = []
+                while records.count < MassChange.sampleSize, !isOver {
+                    let record: CSVRecord? = try reader.next()
+                    isOver = record == nil
+                    if let record, share == 1 || Int.random(in: 0..<share) == 0 { records.append(record) }
+                }
+                guard !Reading.isAbandoned else { throw CancellationError() }
+                let part: Part = try await Self.apply(
+                    records,
+                    reader.list,
+                    trial,
+                    as: job.request.id,
+                    retryTimeout: retryTimeout
+                )
+                guard !part.report.problems.contains(where: \.isUndecided) else {
+                    throw RequestFailure.unavailable(.noQuorum)
+                }
+                change.add(part.report, rows: records.count)
+            }
+            return change
+        }
+        let share: Int = max(1, job.summary.total / MassChange.sampleSize)
+        let sample: MassChange = try await count(oneIn: share)
+        guard sample.isSuspect, let finding = (share == 1 ? sample : try await count(oneIn: 1)).finding else { return }
+        throw Problem(
+            .state,
+            finding
+                + " Nothing was imported. If you expect this, repeat the import with massChange=true or --mass-change."
+        )
+    }
+
     private mutating func apply<Importer: RowImporter>(_ table: ImportTable<Importer.List>, _ importer: Importer)
         async throws
     {
         var reader: ListReader<Importer.List> = try table.reader()
         reader.dropExamples()
         let (list, size) = (reader.list, min(Importer.partSize, limits.partSize))
-        let retryTimeout: Duration = job.settings.isAwaited ? .zero : limits.retryTimeout
         let lanes = (0..<min(Self.window, max(1, ProcessInfo.processInfo.activeProcessorCount / 2))).map { _ in
             WorkLane()
         }
@@ -183,7 +224,8 @@ struct ImportRun {
                     guard !Reading.isAbandoned else { throw CancellationError() }
                     started += 1
                     inFlight.append(
-                        Task(executorPreference: lanes[started % lanes.count]) { [records, id = job.request.id] in
+                        Task(executorPreference: lanes[started % lanes.count]) {
+                            [records, retryTimeout, id = job.request.id] in
                             try await Self.apply(records, list, importer, as: id, retryTimeout: retryTimeout)
                         }
                     )

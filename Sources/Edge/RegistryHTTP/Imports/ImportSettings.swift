@@ -35,7 +35,7 @@ package struct ImportSettings: Equatable, Sendable {
         let own: [ImportKind: [String]] = [
             .numbers: [
                 "statuses", "lineTypes", "ocn", "unknownColumns", "addCustomers", "keepCustomers", "keepReachability",
-                "correctCustomer", "blankCells",
+                "correctCustomer", "blankCells", "massChange",
             ],
             .migration: ["statuses", "lineTypes", "ocn", "ported"],
             .blocks: ["layout", "moveInService", "unknownOCNs", "rename", "freeOmitted"],

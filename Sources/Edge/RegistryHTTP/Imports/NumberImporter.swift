@@ -23,7 +23,7 @@ struct NumberImporter: RowImporter {
     /// Below this many rows, asking a quorum about each is quicker than catching up.
     private static let rowsForCatchingUp: Int = 1_000
 
-    private let context: ImportContext
+    private var context: ImportContext
     private let comparison: RowComparison
     private let options: Options
     private let now: Timestamp
@@ -96,7 +96,17 @@ struct NumberImporter: RowImporter {
         return try await context.registry.orders.importNumbers(placed, isCaughtUp: isCaughtUp, context.request)
     }
 
+    var trial: NumberImporter? {
+        let settings: ImportSettings = context.settings
+        // A confirmed preview has given the warning.
+        guard !settings.isDryRun, settings.preview == nil, settings.query.massChange != true else { return nil }
+        var trial: NumberImporter = self
+        trial.context.registry = context.registry.dryRun()
+        return trial
+    }
+
     func finish(_ outcome: inout ImportOutcome) async {
+        if context.settings.isDryRun, let finding = MassChange(outcome).finding { outcome.warnings.append(finding) }
         // A program that syncs a few rows at a time has no use for this.
         guard context.settings.isDryRun || !context.settings.isAwaited else { return }
         let caller: Caller = context.request.caller

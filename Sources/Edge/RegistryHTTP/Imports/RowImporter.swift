@@ -23,10 +23,13 @@ protocol RowImporter: Sendable {
     /// Applies rows. The report must have the given positions in place of lines, which the numbers of a range share.
     func apply(_ rows: [(line: Int, entry: Row)]) async throws(RequestFailure) -> ImportReport
     func finish(_ outcome: inout ImportOutcome) async
+    /// A copy that writes nothing, if the file must not be a `MassChange`.
+    var trial: Self? { get }
 }
 
 extension RowImporter {
     static var partSize: Int { 5_000 }
+    var trial: Self? { nil }
     func begin(_ outcome: inout ImportOutcome) {}
     func finish(_ outcome: inout ImportOutcome) {}
 }
@@ -43,7 +46,7 @@ enum ComparedRow<Row: Sendable> {
 /// What an importer works with.
 struct ImportContext: Sendable {
     /// In a preview, this writes nothing.
-    let registry: Registry
+    var registry: Registry
     /// It reads numbers in the file's country.
     let configuration: APIConfiguration
     let settings: ImportSettings

@@ -324,6 +324,7 @@ extension Problem {
             "The API key's scopes do not include eraseData, which must be granted explicitly. Log in and "
                 + "erase directly, or create a key with `e164 key add --name NAME --scope eraseData`."
         case .outsideScopes(let operation): "The API key's scopes do not include \(operation.rawValue)."
+        case .readOnly: "Your login is read-only. Ask a colleague to make the change, or a manager for more rights."
         case .otherOCN: "The record does not belong to your carrier."
         case .otherNumber: "The number does not belong to this subscriber or customer."
         case .needsVote:

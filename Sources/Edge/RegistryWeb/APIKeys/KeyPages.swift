@@ -12,6 +12,10 @@ struct KeyPages: Sendable {
             PageRoute(.get, "/keys", .operation(.manageAPIKeys)) { request in try list(request) },
             PageRoute(.post, "/keys", .operation(.manageAPIKeys), failingOn: list, handle: make),
             PageRoute(.post, "/keys/{id}/revoke", .operation(.manageAPIKeys), failingOn: list, handle: revoke),
+            PageRoute(.post, "/keys/{id}/adopt", .operation(.manageAPIKeys), failingOn: list) { request in
+                try await apiKeys.adopt(request.parameter("id"), request.command())
+                return request.redirect("/keys", notice: "The API key is now yours, and works again.")
+            },
         ]
     }
 
@@ -32,12 +36,15 @@ struct KeyPages: Sendable {
                 operation.isForAPIKeys && AuthorizationTable.permission(for: operation, role: role) != .denied
             }.map { ["name": $0.rawValue, "text": $0.words] as Model },
             "rows": keys.sorted { $0.record.createdAt > $1.record.createdAt }.map { entry -> Model in
-                let key = entry.record
+                let (key, isStopped) = (entry.record, apiKeys.isStopped(entry.record))
                 var row: Model = [
                     "id": key.id, "name": key.name.orPlaceholder, "role": key.role.label,
                     "created": request.site.timeModel(key.createdAt),
                     "isUsable": key.isUsable(at: now),
-                    "status": key.revokedAt != nil ? "revoked" : key.isUsable(at: now) ? "good" : "expired",
+                    "isStopped": isStopped, "isGood": key.isUsable(at: now) && !isStopped,
+                    "canAdopt": isStopped && key.ocn != nil,
+                    "status": key.revokedAt != nil
+                        ? "revoked" : isStopped ? "stopped" : key.isUsable(at: now) ? "good" : "expired",
                     "scopeCount": "\(key.scopes.count)", "owner": key.owner?.text ?? "",
                 ]
                 if let carrier = request.site.carrierModel(key.ocn) { row["carrier"] = carrier }

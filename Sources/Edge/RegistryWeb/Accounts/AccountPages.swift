@@ -17,9 +17,6 @@ struct AccountPages: Sendable {
             PageRoute(.post, "/people/{mail}/role", access, failingOn: list, handle: changeRole),
             PageRoute(.post, "/people/{mail}/remove-passkeys", access, failingOn: list, handle: removePasskeys),
             PageRoute(.post, "/people/{mail}/forget-identity", access, failingOn: list, handle: forgetIdentity),
-            PageRoute(.post, "/people/{mail}/disable", access, failingOn: list) { request in
-                try await Self.setDisabled(true, request, accounts, back: "/people")
-            },
             PageRoute(.post, "/people/{mail}/enable", access, failingOn: list) { request in
                 try await Self.setDisabled(false, request, accounts, back: "/people")
             },
@@ -32,7 +29,7 @@ struct AccountPages: Sendable {
         let matches: @Sendable (AccountRecord) -> Bool = { account in
             guard !words.isEmpty else { return true }
             let texts = [
-                account.name.orPlaceholder, account.mail.text, account.role.label, account.ocn.map(site.carrier) ?? "",
+                account.name.orPlaceholder, account.mail.text, account.roleLabel, account.ocn.map(site.carrier) ?? "",
             ]
             let text = texts.joined(separator: " ").lowercased()
             // Only letters outside ASCII can be written in several ways, and comparing characters is far slower.
@@ -62,14 +59,14 @@ struct AccountPages: Sendable {
         let model: Model = [
             "isAdministrator": role == .systemAdministrator, "mail": request.form["mail"] ?? "",
             "name": request.form["name"] ?? "", "ocn": request.form["ocn"] ?? "",
-            "roles": Choices.model(roles.map { ($0.rawValue, $0.label) }, chosen: request.form["role"]),
+            "roles": Self.menu(roles, chosen: request.form["role"]),
             "list": list,
             "rows": shown.map { entry -> Model in
                 let account = entry.record
                 let (status, kind) = Self.status(account, at: now)
                 var row: Model = [
                     "mail": account.mail.text, "path": "/people/" + account.mail.text.percentEncoded,
-                    "name": account.name.orPlaceholder, "role": account.role.label, "status": status, "class": kind,
+                    "name": account.name.orPlaceholder, "role": account.roleLabel, "status": status, "class": kind,
                     "isDisabled": account.isDisabled, "hasPasskeys": !account.passkeys.isEmpty,
                     "hasIdentity": account.providerName != nil,
                     "isOwn": account.mail == request.caller?.account,
@@ -78,9 +75,9 @@ struct AccountPages: Sendable {
                 ]
                 // A role can change within a carrier's staff or within the registry's, but not from one to the other.
                 let others = roles.filter { $0.isForAllCarriers == account.role.isForAllCarriers }
-                row["choices"] = Choices.model(others.map { ($0.rawValue, $0.label) }, chosen: account.role.rawValue)
+                row["choices"] = Self.menu(others, chosen: account.isReadOnly ? Self.readOnly : account.role.rawValue)
                 row["canChangeRole"] =
-                    others.count > 1 && others.contains(account.role) && account.mail != request.caller?.account
+                    others.contains(account.role) && account.mail != request.caller?.account
                 if let carrier = request.site.carrierModel(account.ocn) { row["carrier"] = carrier }
                 return row
             },
@@ -96,7 +93,7 @@ struct AccountPages: Sendable {
             columns: [
                 .init(key: "name", title: "User") { $0.record.name.orPlaceholder },
                 .init(key: "email", title: "") { $0.record.mail.text },
-                .init(key: "role", title: "Role") { $0.record.role.label },
+                .init(key: "role", title: "Role") { $0.record.roleLabel },
                 .init(key: "carrier", title: "") { $0.record.ocn.map(site.carrier) ?? "" },
                 .init(key: "status", title: "Status") { status($0.record, at: site.records.now).text },
                 .init(key: "updated", title: "Updated") { $0.record.updatedAt.description },
@@ -118,6 +115,7 @@ struct AccountPages: Sendable {
         var draft = AccountDraft()
         draft.name = request.form["name"] ?? ""
         draft.role = request.form["role"].flatMap { Role(rawValue: $0) } ?? .carrier
+        draft.isReadOnly = request.form["role"] == Self.readOnly ? true : nil
         if let ocn = try request.ocn("ocn") { draft.ocn = draft.role?.isForAllCarriers ?? false ? nil : ocn }
         draft.isDisabled = false
         let command = try request.command()
@@ -148,11 +146,21 @@ struct AccountPages: Sendable {
 
     private func changeRole(_ request: PageRequest) async throws -> Response {
         var draft = AccountDraft()
-        draft.role = request.form["newRole"].flatMap { Role(rawValue: $0) }
-        guard let role = draft.role else { throw Explanation.field("newRole", "is required") }
-        let mail = try Self.mail(request)
-        _ = try await accounts.change(mail, draft, request.command())
-        return request.redirect("/people", notice: "The role of \(mail.text) is now \(role.label).")
+        draft.isReadOnly = request.form["newRole"] == Self.readOnly
+        draft.role = draft.isReadOnly == true ? .carrier : request.form["newRole"].flatMap { Role(rawValue: $0) }
+        guard draft.role != nil else { throw Explanation.field("newRole", "is required") }
+        let account = try await accounts.change(try Self.mail(request), draft, request.command()).record
+        return request.redirect("/people", notice: "The role of \(account.mail.text) is now \(account.roleLabel).")
+    }
+
+    /// The menus offer a read-only login as a role.
+    private static let readOnly: String = "readOnly"
+
+    private static func menu(_ roles: [Role], chosen: String?) -> [Model] {
+        let options = roles.flatMap {
+            [($0.rawValue, $0.label)] + ($0 == .carrier ? [(readOnly, AccountRecord.readOnlyLabel)] : [])
+        }
+        return Choices.model(options, chosen: chosen)
     }
 
     static func mail(_ request: PageRequest) throws -> MailAddress {
@@ -183,4 +191,10 @@ struct AccountPages: Sendable {
         _ = try await accounts.change(try mail(request), draft, request.command())
         return request.redirect(back, notice: isDisabled ? "The account is disabled." : "The account is enabled.")
     }
+}
+
+extension AccountRecord {
+    static let readOnlyLabel: String = "read-only staff"
+
+    fileprivate var roleLabel: String { isReadOnly ? Self.readOnlyLabel : role.label }
 }

@@ -47,7 +47,8 @@ struct BlockPages: Sendable {
         let model: Model = [
             "areaCode": query["areaCode"] ?? "", "ocn": query["ocn"] ?? "", "isOwn": isCarrier,
             "canManage": request.may(.manageBlocks, .common), "isEmpty": shown.isEmpty, "list": list,
-            "canRequest": request.caller?.carrier != nil, "formBlock": request.form["block"] ?? "",
+            "canRequest": request.caller?.carrier != nil && PageRoute.admits(request.caller, .operation(.requestBlock)),
+            "formBlock": request.form["block"] ?? "",
             "formOCN": request.form["ocn"] ?? "",
             "rows": shown.map { block -> Model in
                 var row: Model = [

@@ -1,39 +1,66 @@
 import Hummingbird
 import Numbering
 import Registry
+import RegistryHTTP
 
-/// `/activity`: the recent changes across a carrier's numbers.
+/// `/activity`: the log of who changed what.
 struct ActivityPages: Sendable {
-    let changes: Changes
+    let log: Log
 
-    private static let pageSize = 50
+    private static let filters: [String] = ["author", "job", "customer", "record", "ocn", "from", "through"]
 
-    var routes: [PageRoute] { [PageRoute(.get, "/activity", .operation(.listHoldings), handle: list)] }
+    var routes: [PageRoute] {
+        [
+            PageRoute(
+                .get,
+                "/activity",
+                .operation(.listHoldings),
+                failingOn: { await page(nil, $0, problem: $1) },
+                handle: list
+            )
+        ]
+    }
+
+    static func path(job: String) -> String { "/activity?job=" + job.percentEncoded }
 
     private func list(_ request: PageRequest) async throws -> Response {
-        let (site, caller) = (request.site, try request.person())
-        let end = try request.query.cursor { UInt64($0) }
-        let page = try await changes.activity(
-            of: request.ocn("ocn"),
-            through: end,
-            limit: Self.pageSize,
-            caller: caller
+        let (values, caller, rule) = (request.query, try request.person(), "must be a date, such as 2026-01-31")
+        var query = LogQuery(limit: values["format"] == nil ? 50 : request.records.limits.pageSize)
+        (query.author, query.job, query.customer) = (
+            values["author"], values["job"], values["customer"].map { CustomerName($0) }
         )
-        let model: Model = [
-            "isAdministrator": caller.role.isForAllCarriers, "ocn": request.query["ocn"] ?? "",
-            "isEmpty": page.items.isEmpty, "isFirst": end == nil, "mergerNews": await MergerNews.recent(request),
-            "more": page.next.map { "/activity?cursor=\($0)&" + request.query.query(without: ["cursor"]) } ?? "",
-            "rows": page.items.map { change -> Model in
-                let record = change.record
-                let outcome = PortOutcome(of: record)
-                var row = HistoryModel.event(change.provenance, initiator: change.initiator, outcome: outcome, site)
-                row["number"] = site.numberModel(record.number)
-                row["state"] = site.stateModel(record.effectiveState(at: page.asOf), until: record.stateUntil)
-                row["holder"] = record.ocn == caller.ocn ? "" : record.ocn.map(site.carrier) ?? ""
-                row["hasHistory"] = request.may(.readHistory, record.resource)
-                return row
-            },
+        (query.ocn, query.cursor) = (try request.ocn("ocn"), values["cursor"])
+        query.record = try values["record"].map { try LogEntry.Subject(typed: $0, request.site.configuration.api) }
+        query.since = try values.read("from", rule) { Timestamp(typed: $0, day: .beginning) } ?? .epoch
+        query.until = try values.read("through", rule) { Timestamp(typed: $0, day: .end) } ?? .latest
+        // Read a page before streaming a file, while a refusal can still be shown as a page.
+        let first: Page<LogEntry, String> = try await log.list(query, caller: caller)
+        guard values["format"] != nil else { return await page(first, request) }
+        let columns: [String] = ["time", "author", "change", "record", "field", "old", "new", "job", "file"]
+        return TableDownload("activity", columns: columns, request).response(from: first) { [query] page in
+            var later: LogQuery = query
+            later.cursor = page.next
+            let next: Page<LogEntry, String>? = page.next == nil ? nil : try await log.list(later, caller: caller)
+            return (page.items.flatMap { LogModel($0, request).lines }, next)
+        }
+    }
+
+    private func page(_ found: Page<LogEntry, String>?, _ request: PageRequest, problem: Explanation? = nil) async
+        -> Response
+    {
+        let (kept, entries) = (request.query.query(without: ["cursor", "format"]), found?.items ?? [])
+        var model: Model = [
+            "isAdministrator": request.caller?.role.isForAllCarriers == true, "isFiltered": !kept.isEmpty,
+            "hasAdministration": PageRoute.admits(request.caller, .operation(.showCluster)),
+            "isEmpty": entries.isEmpty && problem == nil, "mergerNews": await MergerNews.recent(request),
+            "more": found?.next.map { "/activity?cursor=\($0)&" + kept } ?? "", "hasEntries": !entries.isEmpty,
+            "csv": "/activity?format=csv&" + kept, "xlsx": "/activity?format=xlsx&" + kept,
+            "rows": entries.map { LogModel($0, request).row },
         ]
-        return request.page("activity", title: "Activity", model)
+        model["filter"] = Dictionary(uniqueKeysWithValues: Self.filters.map { ($0, request.query[$0] ?? "") }) as Model
+        if request.query["job"] != nil, let first = entries.first {
+            model["opened"] = LogModel(first, request).job(undoing: true)
+        }
+        return request.page("activity", title: "Activity", model, problem: problem)
     }
 }

@@ -89,7 +89,7 @@ struct CustomerPages: Sendable {
         natural: "name",
         columns: [
             .init(key: "name", title: "Customer") { $0.name },
-            .init(key: "reference", title: "Reference") { $0.reference ?? "" },
+            .init(key: "reference", title: "Account number") { $0.reference ?? "" },
             .init(key: "contact", title: "Contact") { $0.contact?.name ?? "" },
             .init(key: "email", title: "") { $0.contact?.mail ?? "" },
             .init(key: "phone", title: "") { $0.contact?.telephone?.description ?? "" },
@@ -123,7 +123,7 @@ struct CustomerPages: Sendable {
         model["path"] = "/customers/\(id)"
         model["id"] = id.description
         model["title"] = entry.record.name
-        model["version"] = "\(entry.version)"
+        (model["version"], model["customerID"]) = ("\(entry.version)", "\(entry.record.id)")
         model["updated"] = request.site.timeModel(entry.record.updatedAt)
         model["rows"] = held.items.map { request.site.rowModel($0, now: held.asOf, caller: caller) }
         model["hasNumbers"] = !held.items.isEmpty

@@ -41,7 +41,7 @@ struct ErasableRecords {
         ) { $0.reference == text || PickerText.isSame($0.name, text) }.outcome
         var explanation = Explanation.field("record", "")
         guard isComplete else {
-            explanation.title = "There are too many removed customers to search by name or reference."
+            explanation.title = "There are too many removed customers to search by name or account number."
             explanation.detail = "Enter the customer's ID."
             throw explanation
         }
@@ -61,7 +61,7 @@ struct ErasableRecords {
             matches.isEmpty ? "No removed customer is named \(typed)." : "Several removed customers match \(typed)."
         explanation.detail =
             matches.isEmpty
-            ? "Check the name or reference. The customer may already have been erased."
+            ? "Check the name or account number. The customer may already have been erased."
             : "Enter the ID of the one you mean: \(matches.prefix(5).map(\.choice).joined(separator: "; "))."
         throw explanation
     }

@@ -22,7 +22,7 @@ struct ErasurePages: Sendable {
         var label: String {
             switch self {
             case .number: "Telephone number"
-            case .customer: "Removed customer (name, reference or ID)"
+            case .customer: "Removed customer (name, account number or ID)"
             case .portOrder: "Finished port order (ID)"
             case .account: "Disabled account (email address)"
             }
@@ -174,8 +174,8 @@ extension ErasureRule.Subject {
         case .portDetails:
             "Finished ports: subscriber name, account number, postal code, authorization date, link to documents and remarks"
         case .carrierNotes: "From before a port: the former carrier's notes, tags, reference and billing fields"
-        case .customer: "The customer's name, reference and contact"
-        case .portOrder: "The order's subscriber name, account number, postal code, reference and remarks"
+        case .customer: "The customer's name, account number and contact"
+        case .portOrder: "The order's subscriber name, account number, postal code, PON and remarks"
         case .account: "Account names, passwords, passkeys and identity provider links"
         case .emailAddress:
             "Email addresses in sessions, API keys, and the history of records that the accounts changed"

@@ -120,7 +120,7 @@ extension Explanation {
         } else if error.field == "routing", error.rule.hasPrefix("is required") {
             title = PageCountry.terms(site.readable("A route " + error.rule, zone)).asSentence
         } else if error.field == "reference", error.rule.hasPrefix("must be unique; customer") {
-            say("Another customer already has this reference.", "Search for the reference to find that customer.")
+            say("Another customer already has this account number.", "Search for it to find that customer.")
         } else {
             title = site.readable(title, zone)
         }

@@ -11,7 +11,7 @@ extension PageRoute {
         "/port-reversals/{id}/approve",
         "/my-numbers/pin", "/my-numbers/stop", "/my-numbers/lock", "/my-numbers/unlock",
         "/customers/{id}", "/customers/{id}/remove", "/customers/{id}/pin", "/customers/{id}/people/{mail}/disable",
-        "/people/{mail}/role", "/people/{mail}/disable", "/people/{mail}/remove-passkeys",
+        "/people/{mail}/role", "/people/{mail}/remove-passkeys",
         "/people/{mail}/forget-identity", "/me/passkeys/{id}/remove", "/me/recovery-code",
         "/fields", "/fields/{name}/remove",
         "/hooks/{id}/pause", "/hooks/{id}/remove", "/hooks/{id}/secret",

@@ -4,7 +4,7 @@ import Registry
 /// A record's versions as a timeline, newest first.
 enum HistoryModel {
     /// The fields that are folded away, because they mean nothing to most readers.
-    private static let internals: [String] = [NumberField.id, .gusi, .number, .createdAt].map(\.name)
+    static let internals: [String] = [NumberField.id, .gusi, .number, .createdAt].map(\.name)
 
     static func make(ofNumber history: RecordHistory, _ request: PageRequest, limit: Int) -> [Model] {
         let (site, words) = (request.site, LossWords(request: request))
@@ -58,27 +58,29 @@ enum HistoryModel {
     }
 
     private static func frame(_ entry: HistoryEntry, _ site: Site) -> Model {
-        var model = event(entry.provenance, initiator: entry.initiator, outcome: entry.portOutcome, site)
+        var model = event(entry, site)
         model["version"] = "\(entry.version)"
         if let sentence = entry.erasure.sentence { model["erasure"] = sentence }
         return model
     }
 
-    /// An account's address as it is, and an API key by the ID that the list of keys shows.
-    static func name(ofActor actor: String) -> String {
+    /// An account's address as it is, and an API key by its `name`, or else by its ID.
+    static func name(ofActor actor: String, _ name: String? = nil) -> String {
         let prefix = APIKeyRecord.actorPrefix
-        return actor.hasPrefix(prefix) ? "API key " + actor.dropFirst(prefix.count) : actor
+        return actor.hasPrefix(prefix)
+            ? "API key " + (name.map { "“\($0)”" } ?? String(actor.dropFirst(prefix.count))) : actor
     }
 
-    /// Who did what, and when. `initiator` is the user's action that a node carried out, if any.
-    static func event(_ provenance: Provenance, initiator: Provenance?, outcome: PortOutcome?, _ site: Site) -> Model {
-        let author = initiator ?? provenance
+    /// Who did what, and when.
+    static func event(_ entry: HistoryEntry, _ site: Site) -> Model {
+        let (provenance, outcome) = (entry.provenance, entry.portOutcome)
+        let author = entry.initiator ?? provenance
         let isOwn = author.isByNode || provenance.isResealed
         // The staff of another carrier appear as that carrier.
         let carrier = author.actor.hasPrefix("OCN ") ? OCN(author.actor.dropping(prefix: "OCN ")) : nil
         var model: Model = [
             "operation": outcome?.eventName ?? provenance.operation.eventName,
-            "actor": isOwn ? "the registry" : carrier.map(site.carrier) ?? name(ofActor: author.actor),
+            "actor": isOwn ? "the registry" : carrier.map(site.carrier) ?? name(ofActor: author.actor, entry.actorName),
             "role": isOwn || author.actor == author.role.words ? "" : author.role.label,
             "node": "n\(provenance.node)", "time": site.timeModel(provenance.time),
             "requestID": provenance.requestID.text,

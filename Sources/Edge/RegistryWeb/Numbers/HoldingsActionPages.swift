@@ -22,7 +22,7 @@ struct HoldingsActionPages: Sendable {
     static func fields(_ request: PageRequest) -> [String] {
         let plain = PlainField.all.filter { if case .lines = $0.type { false } else { true } }.map(\.field)
         let fields: [NumberField] =
-            [.cnam, .businessClass, .locationZIP, .tags, .customer, .altSPID, .routingNumber] + plain
+            [.cnam, .businessClass, .locationZIP, .tags, .customer, .altSPID, .routingNumber, .reachability] + plain
         return fields.filter(PageCountry.current.uses).filter { $0.access != .own || request.caller?.ocn != nil }.map(
             \.name
         )
@@ -101,6 +101,7 @@ extension Order.Operation {
         case .unlock: "Turn off port lock"
         case .suspend: "Suspend numbers"
         case .resume: "Resume numbers"
+        case .undo: "Undo a job"
         }
     }
 }

@@ -134,6 +134,7 @@ struct OCNPages: Sendable {
             "isDeactivating": record.deactivation != nil,
             "version": "\(entry.version)", "updated": request.site.timeModel(record.updatedAt),
             "canManage": request.may(.manageOCNs, .common), "canList": request.may(.listHoldings, .init(ocn: ocn)),
+            "rarePages": request.caller?.carrier == ocn ? Navigation.rarePages(for: request) : [],
             "types": Choices.model(CompanyType.self, chosen: edit["companyType"]),
             "formCompany": edit["company"], "formState": edit["state"], "edit": edit.model,
             "formListedAs": edit["listedAs"], "listedAs": record.listedAs.joined(separator: ", "),

@@ -46,7 +46,8 @@ struct BulkChange {
 
     /// The action for a count of numbers, such as “Release 7 numbers”.
     func label(_ count: Int) -> String {
-        "\(order.operation.rawValue.capitalizedFirst) \(CountWords.counted(count, "number"))"
+        let verb: String = order.operation == .undo ? "Restore" : order.operation.rawValue.capitalizedFirst
+        return count == 0 ? order.operation.verb : "\(verb) \(CountWords.counted(count, "number"))"
     }
 
     /// What happens to each field, and what else follows from the action.
@@ -68,6 +69,9 @@ struct BulkChange {
                 + "While they age, you can undo the release, which brings back all but credentials and contacts."
         case .reclaim:
             "The numbers get their state, route, customer, fields and locks back, but not their credentials or erased data."
+        case .undo:
+            "Each number returns to what it was before the job, unless it has changed again since. \(PageCountry.pin)s, "
+                + "passwords, certificates, stopped ports and erased data don't come back."
         case .suspend: "The numbers are out of service until you resume them."
         case .lock: "Locked numbers can't be ported."
         case .unlock: "Your port lock is removed. Locks set by others stay in place."
@@ -147,7 +151,7 @@ extension OrderPages {
             model["together"] = "/numbers?paste=" + done.runs.map(\.typed).joined(separator: "\n").percentEncoded
         }
         model["effects"] = change.effects
-        if order.operation == .release, !order.isDryRun, !done.isEmpty {
+        if !order.isDryRun, !done.isEmpty, request.caller?.role.isServed == false {
             model["undo"] = Self.undoPath(try request.command().id)
         }
         model["shortfall"] = ReclaimWarning(partlyRestored: orders.partlyRestored(by: order, report.results))?.text

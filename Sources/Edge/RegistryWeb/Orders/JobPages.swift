@@ -40,29 +40,30 @@ struct JobPages: Sendable {
         }
         if table.isDownload(request) { return table.download(request, read: read) }
         let (jobs, list) = try await table.page(request, read: read) { await orders.count(caller: caller) }
-        let model: Model = ["list": list, "jobs": jobs.map { Self.row($0, site) }, "isEmpty": jobs.isEmpty]
+        let model: Model = ["list": list, "jobs": jobs.map { Self.row($0, site, caller) }, "isEmpty": jobs.isEmpty]
         return request.page("jobs", title: "Jobs", model)
     }
 
-    private static func row(_ job: JobSummary, _ site: Site) -> Model {
+    private static func row(_ job: JobSummary, _ site: Site, _ caller: Caller) -> Model {
         let isUnfinished = job.importState.map { $0 != .done } ?? !job.step.isEnd
         let isDone = job.step == .done
         let path: String =
             job.importKind != nil
-            ? ImportPages.path(job.id) : job.isBackground ? "/orders/" + job.id.text.percentEncoded : ""
-        let isRelease = job.kind == Order.Operation.release.rawValue && !job.isDryRun && job.done > 0
+            ? ImportPages.path(job.id)
+            : job.isBackground ? "/orders/" + job.id.text.percentEncoded : ActivityPages.path(job: job.id.text)
         return [
             "name": title(job), "path": path, "file": job.file ?? "",
             "status": status(job), "class": isUnfinished ? "tag-warn" : isDone ? "tag-ok" : "",
             "result": result(job),
-            "undo": isRelease && !isUnfinished || job.released > 0 ? OrderPages.undoPath(job.id) : "",
+            "undo": job.isUndoable ? OrderPages.undoPath(job.id) : "",
             "rejected": job.rejected == 0 ? "" : ProgressText.grouped(job.rejected),
-            "actor": HistoryModel.name(ofActor: job.actor) + (job.carrier.map { " at \(site.carrier($0))" } ?? ""),
+            "actor": HistoryModel.name(ofActor: job.actor, site.records.name(ofActor: job.actor, for: caller))
+                + (job.carrier.map { " at \(site.carrier($0))" } ?? ""),
             "started": site.timeModel(job.createdAt),
         ]
     }
 
-    private static func title(_ job: JobSummary) -> String {
+    static func title(_ job: JobSummary) -> String {
         if let kind = job.importKind { return ImportForm.title(kind) }
         let operation = Order.Operation(rawValue: job.kind)
         guard operation == .update else { return operation?.verb ?? job.kind }

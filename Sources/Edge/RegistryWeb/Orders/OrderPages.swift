@@ -66,6 +66,11 @@ struct OrderPages: Sendable {
         let counts = [
             ("done", job.counts.done), ("will change", job.counts.possible), ("rejected", job.counts.rejected),
             ("released", job.counts.released), ("outcome unknown", job.counts.unknown),
+            (
+                isTrial ? "customers to restore, or remove if unused" : "customers restored or removed",
+                job.customers.done
+            ),
+            ("customers left alone", job.customers.left),
         ]
         var model: Model = [
             "id": job.requestID.text,
@@ -74,7 +79,8 @@ struct OrderPages: Sendable {
             "isListing": job.step == .listing, "total": "\(job.total)",
             "position": "\(job.position)", "created": request.site.timeModel(job.createdAt),
             "verb": job.operation.verb,
-            "isTried": !job.isForeign && job.isDryRun && job.step == .notDone && job.counts.possible > 0,
+            "isTried": !job.isForeign && job.isDryRun && job.step == .notDone
+                && job.counts.possible + job.customers.done > 0,
             "node": "n\(job.node)",
             "counts": counts.filter { $0.1 > 0 }.map { ["name": $0.0, "count": "\($0.1)"] as Model },
             "rows": request.site.folded(change.rows(results, isDryRun: isTrial)),
@@ -82,9 +88,7 @@ struct OrderPages: Sendable {
             "label": change.label(job.counts.possible),
         ]
         model["problem"] = job.problem
-        if job.operation == .release, job.step.isEnd, job.counts.done > 0, !job.isForeign {
-            model["undo"] = Self.undoPath(job.requestID)
-        }
+        if JobSummary(job).isUndoable { model["undo"] = Self.undoPath(job.requestID) }
         model["shortfall"] = ReclaimWarning(partlyRestored: job.partlyRestored)?.text
         let national = request.site.configuration.national
         let routes =
@@ -104,10 +108,10 @@ struct OrderPages: Sendable {
         return try await submit(job.carriedOut, request)
     }
 
-    static func undoPath(_ release: Numbering.RequestID) -> String { "/orders/\(release.text.percentEncoded)/undo" }
+    static func undoPath(_ job: Numbering.RequestID) -> String { "/orders/\(job.text.percentEncoded)/undo" }
 
     private func undo(_ request: PageRequest) async throws -> Response {
-        try await submit(Order(undoing: try id(request)), request)
+        try await submit(Order(undoing: try id(request), isDryRun: true), request)
     }
 
     private func cancel(_ request: PageRequest) async throws -> Response {

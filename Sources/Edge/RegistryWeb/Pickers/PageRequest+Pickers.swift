@@ -123,7 +123,7 @@ extension Explanation {
             if choices.isEmpty {
                 kind == "carrier"
                     ? PageCountry.terms("Enter a carrier's name or its four-character OCN.")
-                    : "Enter a customer's name or reference. Add new customers on the Customers page, or with the checkbox in Port in."
+                    : "Enter a customer's name or account number. Add new customers on the Customers page, or with the checkbox in Port in."
             } else {
                 "Enter \(kind == "carrier" ? PageCountry.terms("the OCN") : "the ID") or full name of the one you mean: \(shown)."
             }

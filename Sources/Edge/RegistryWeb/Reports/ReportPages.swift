@@ -46,14 +46,10 @@ struct ReportPages: Sendable {
             writer.endObject()
         }
         writer.endArray()
-        var counts = JSONWriter()
-        counts.beginObject()
-        if grouping == .areaCode { for row in rows { counts.name(row.key); counts.number(row.utilization.assigned) } }
-        counts.endObject()
         let exhaust = Self.exhaust(rows, grouping, request.site)
         var model: Model = [
             "hasExhaust": exhaust != nil, "exhaustChart": exhaust ?? "",
-            "chart": String(buffer: writer.buffer), "counts": String(buffer: counts.buffer),
+            "chart": String(buffer: writer.buffer), "hasSeveral": rows.count > 1,
             "isByArea": grouping == .areaCode, "isByOCN": grouping == .ocn, "isByBlock": grouping == .block,
             "isEmpty": rows.isEmpty, "asOf": request.site.timeModel(page.asOf), "ocn": query["ocn"] ?? "",
             "isAdministrator": request.caller?.role.isForAllCarriers ?? false,

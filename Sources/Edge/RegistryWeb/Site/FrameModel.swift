@@ -100,7 +100,8 @@ enum FrameModel {
         let number = caller.number.map { site.configuration.national($0) }
         return [
             "name": name ?? number ?? caller.actor,
-            "role": caller.role.label,
+            "role": caller.isReadOnly ? AccountRecord.readOnlyLabel : caller.role.label,
+            "isReadOnly": caller.isReadOnly,
             "ocn": caller.ocn?.description ?? "",
             "company": caller.ocn.flatMap { site.records.tables.company(of: $0) } ?? "",
             "isSubscriber": caller.role == .subscriber, "home": caller.role.home,

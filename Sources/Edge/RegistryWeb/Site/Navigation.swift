@@ -20,14 +20,19 @@ enum Navigation {
         /// `{ocn}` stands for the visitor's carrier.
         let address: String
         let isShown: Condition
-        /// The path of the page's details, if they are not below its address.
-        var details: String?
+        /// The paths of the pages that belong to this one, and are not below its address.
+        var details: [String] = []
         /// How many things on the page await the visitor, or an empty string if none do.
         var badge: @Sendable (PageRequest) -> String = { _ in "" }
     }
 
     private static func may(_ operation: Numbering.Operation) -> Condition {
         { PageRoute.admits($0.caller, .operation(operation)) }
+    }
+
+    /// A carrier's staff rarely need such a page, and reach it from another.
+    private static func oversees(_ operation: Numbering.Operation) -> Condition {
+        { $0.caller?.carrier == nil && may(operation)($0) }
     }
 
     private static let entries: [Entry] = [
@@ -55,11 +60,10 @@ enum Navigation {
                     text: "Ports",
                     address: "/ports",
                     isShown: may(.listPorts),
-                    details: "/port-orders",
+                    details: ["/port-orders", "/port-reversals"],
                     badge: portsToReview
                 ),
                 Page(text: "Port in", address: PortInPages.path, isShown: may(.requestPort)),
-                Page(text: "Reversals", address: "/port-reversals", isShown: may(.listPorts)),
             ]
         ),
         Entry(
@@ -71,7 +75,7 @@ enum Navigation {
                 Page(text: "Find a number", address: "/find", isShown: { _ in true }),
                 Page(text: "Look up", address: "/lookup", isShown: may(.listHoldings)),
                 Page(text: "Import", address: "/import", isShown: may(.importNumbers)),
-                Page(text: "Jobs", address: "/jobs", isShown: may(.importNumbers), details: "/orders"),
+                Page(text: "Jobs", address: "/jobs", isShown: may(.importNumbers), details: ["/orders"]),
             ]
         ),
         Entry(
@@ -102,7 +106,7 @@ enum Navigation {
                 Page(
                     text: "Countries",
                     address: "/countries",
-                    isShown: { $0.country.hasSeveral && may(.listHoldings)($0) }
+                    isShown: { $0.country.hasSeveral && oversees(.listHoldings)($0) }
                 ),
             ]
         ),
@@ -125,18 +129,23 @@ enum Navigation {
             text: "Settings",
             icon: "gear",
             pages: [
-                Page(text: "Your company", address: "/ocns/{ocn}", isShown: { $0.caller?.carrier != nil }),
-                Page(text: "Cluster", address: "/cluster", isShown: may(.showCluster)),
-                Page(text: "Policy", address: "/policy", isShown: may(.showCluster)),
+                Page(
+                    text: "Your company",
+                    address: "/ocns/{ocn}",
+                    isShown: { $0.caller?.carrier != nil },
+                    details: ["/fields", "/erase", "/countries", "/policy", "/cluster", "/companies"]
+                ),
+                Page(text: "Cluster", address: "/cluster", isShown: oversees(.showCluster)),
+                Page(text: "Policy", address: "/policy", isShown: oversees(.showCluster)),
                 Page(
                     text: "Companies",
                     address: "/companies",
-                    isShown: { $0.records.knownCharter != nil && may(.showCluster)($0) },
+                    isShown: { $0.records.knownCharter != nil && oversees(.showCluster)($0) },
                     badge: CompanyPages.badge
                 ),
-                Page(text: "Administration log", address: "/administration", isShown: may(.showCluster)),
+                Page(text: "Administration log", address: "/administration", isShown: oversees(.showCluster)),
                 Page(text: "People", address: "/people", isShown: may(.manageAccounts)),
-                Page(text: "Custom fields", address: "/fields", isShown: may(.importNumbers)),
+                Page(text: "Custom fields", address: "/fields", isShown: oversees(.importNumbers)),
                 Page(text: "API keys", address: "/keys", isShown: may(.manageAPIKeys)),
                 Page(text: "Webhooks", address: "/hooks", isShown: may(.manageHooks)),
                 Page(text: "Messages", address: "/messages", isShown: may(.readOutbox)),
@@ -145,10 +154,22 @@ enum Navigation {
                     address: "/outbox",
                     isShown: { $0.site.configuration.hasOutbox && may(.readOutbox)($0) }
                 ),
-                Page(text: "Erase data", address: "/erase", isShown: may(.eraseData)),
+                Page(text: "Erase data", address: "/erase", isShown: oversees(.eraseData)),
             ]
         ),
     ]
+
+    /// The pages that a carrier's own page links to in place of the sidebar.
+    static func rarePages(for request: PageRequest) -> [Model] {
+        let pages: [(text: String, path: String, isShown: Bool)] = [
+            ("Custom fields", "/fields", may(.importNumbers)(request)),
+            ("Erase data", "/erase", may(.eraseData)(request)),
+            ("Countries", "/countries", request.country.hasSeveral), ("Policy", "/policy", may(.showCluster)(request)),
+            ("Cluster", "/cluster", may(.showCluster)(request)),
+            ("Companies", "/companies", request.records.knownCharter != nil && may(.showCluster)(request)),
+        ]
+        return pages.filter(\.isShown).map { ["text": $0.text, "href": $0.path] }
+    }
 
     /// The model of the `sidebar` partial.
     static func model(for request: PageRequest) -> [Model] {
@@ -185,7 +206,7 @@ enum Navigation {
         let isPort = parts.count > 2 && parts[0] == "numbers" && parts[2] == "port"
         let asked = (isPort ? "/ports" : request.ownAddress) + "/"
         let matches = pages.flatMap { page in
-            [address(of: page, request), page.details].compactMap(\.self)
+            ([address(of: page, request)] + page.details)
                 .filter { start in ["/", "?"].contains { asked.hasPrefix(start + $0) } }
                 .map { (address: page.address, length: $0.count) }
         }

@@ -65,7 +65,10 @@ package struct PageRoute: Sendable {
         case .anybody: true
         case .person: caller != nil
         case .operation(let operation):
-            caller.map { AuthorizationTable.permission(for: operation, role: $0.role) != .denied } ?? false
+            caller.map {
+                AuthorizationTable.permission(for: operation, role: $0.role) != .denied
+                    && $0.readingCustomers.hasScope(operation)
+            } ?? false
         }
     }
 }

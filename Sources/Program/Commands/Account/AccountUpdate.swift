@@ -36,6 +36,9 @@ struct AccountAdd: AsyncParsableCommand {
     )
     var customer: String?
 
+    @Flag(help: "Let a carrier's user only read its numbers, customers and ports.")
+    var readOnly = false
+
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
@@ -47,6 +50,7 @@ struct AccountAdd: AsyncParsableCommand {
                 $0.fields[text: \.role] = role
                 $0.fields[text: \.ocn] = ocn
                 $0.fields[text: \.customer] = customer
+                if readOnly { $0.fields.isReadOnly = true }
             }
             RecordPrinter("mail", columns: AccountCommand.columns, write.output).show(record)
         }
@@ -78,10 +82,13 @@ struct AccountUpdate: AsyncParsableCommand {
     )
     var ocn: String?
 
+    @Flag(inversion: .prefixedNo, help: "Let a carrier's user only read its numbers, customers and ports.")
+    var readOnly: Bool?
+
     @OptionGroup var options: ChangeOptions
 
     func validate() throws {
-        guard name != nil || role != nil || ocn != nil else {
+        guard name != nil || role != nil || ocn != nil || readOnly != nil else {
             throw ValidationError("Specify at least one option to change.")
         }
     }
@@ -90,6 +97,7 @@ struct AccountUpdate: AsyncParsableCommand {
         try await options.run(\.accounts.update, mail, id: "mail") {
             $0.fields.name = name
             $0.fields[text: \.role] = role
+            $0.fields.isReadOnly = readOnly
             $0.fields[json: \.ocn] = ocn == "none" ? .null : .string(ifPresent: ocn)
         }
     }
@@ -100,7 +108,13 @@ struct AccountDisable: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "disable",
         abstract: "Disable an account, so that its sessions and API keys stop working.",
-        example: "e164 account disable jane@carrier-a.example"
+        discussion: """
+            The command lists the user's API keys and webhooks. To keep a key working, run `e164 key update ID --adopt`. \
+            A webhook keeps getting events until you run `e164 hook remove ID`.
+
+            Example:
+              e164 account disable jane@carrier-a.example
+            """
     )
 
     @Argument(help: ArgumentHelp("The account's email address.", valueName: "email"))

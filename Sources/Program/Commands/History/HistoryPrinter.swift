@@ -80,7 +80,7 @@ struct HistoryPrinter {
         let source = version.source.map { ["from \($0)"] } ?? []
         let attempt = version.attempt == true ? ["attempt only"] : []
         let listed = version.changes.filter { !Self.selfEvident.contains($0.field) && !isDefault($0) }
-        return source + attempt + Self.erasures(version) + listed.map(Self.sentence)
+        return source + attempt + Self.erasures(version) + listed.map(\.sentence)
     }
 
     private func isDefault(_ change: Model<API.HistoryChange>) -> Bool {
@@ -94,17 +94,5 @@ struct HistoryPrinter {
             "erases \(rule[text: \.data] ?? "") through version \(rule.throughVersion)"
         }
         return ordered + (version[json: \.erased].map { ["erased: \(RecordPrinter.text($0))"] } ?? [])
-    }
-
-    /// Formats a change, such as "cnam: JANE DOE -> JOHN DOE".
-    private static func sentence(_ change: Model<API.HistoryChange>) -> String {
-        let field = change.field
-        switch (change.old, change.new) {
-        case (.some(let old), .some(let new)): return "\(field): \(old) -> \(new)"
-        case (nil, .some("changed")): return "\(field) changed"
-        case (nil, .some(let new)): return "\(field): \(new)"
-        case (.some(let old), nil): return "\(field): \(old) -> nothing"
-        case (nil, nil): return field
-        }
     }
 }

@@ -63,7 +63,7 @@ struct ImportPrinter {
         printBalance()
         for line in notes { Terminal.say(line) }
         if let id = report.releasedBy {
-            Terminal.say("To undo the releases, run: e164 order place reclaim --released-by \(id)")
+            Terminal.say("To undo only the releases, run: e164 order place reclaim --released-by \(id)")
         }
         if report.rows == 0 { Terminal.say("The file has no rows after the header.") }
         if !report.unusedColumns.isEmpty {

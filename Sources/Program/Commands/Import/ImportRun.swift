@@ -90,7 +90,7 @@ struct ImportRun: Sendable {
             let confirmed: FollowedImport? = attempt == 0 ? try await preview?.confirmed() : nil
             var job: FollowedImport =
                 if let confirmed { confirmed } else {
-                    try await upload(file, isDryRun: isDryRun, attempt: attempt, client)
+                    try await upload(file, isDryRun: isDryRun, isPreviewed: preview != nil, attempt: attempt, client)
                 }
             let isLost: Bool = try await !job.follow(isQuiet: options.quiet)
             attempt += 1
@@ -103,12 +103,14 @@ struct ImportRun: Sendable {
         }
     }
 
-    private func upload(_ file: FileSource, isDryRun: Bool, attempt: Int, _ client: RegistryClient) async throws
+    private func upload(_ file: FileSource, isDryRun: Bool, isPreviewed: Bool, attempt: Int, _ client: RegistryClient)
+        async throws
         -> FollowedImport
     {
         var request: ClientRequest = client.v1.imports.start.request((), id: id) {
             $0 = query
             $0.dryRun = isDryRun
+            if isPreviewed, query.kind == .numbers { $0.massChange = true }
         }
         let bar: Mutex<ProgressBar> = Mutex(ProgressBar(noun: "kB sent", isQuiet: options.quiet))
         defer { bar.withLock { $0.end() } }
@@ -156,6 +158,7 @@ struct ImportRun: Sendable {
             if !options.quiet || printer.hasLosses || job.state != .done {
                 printer.print()
                 for line in printer.advice(on: query, rejects: options.rejects, absent: absent) { Terminal.say(line) }
+                if query.kind == .numbers, !job.isDryRun, job.changed > 0 { OrderUndo.explain(job.id) }
                 let rate = Int(Double(job.position) / max(elapsed.seconds, 0.001))
                 Terminal.say("Took \(elapsed.plainText), \(ProgressText.grouped(rate)) rows/s.")
                 if job.isDryRun { Terminal.say("Dry run: nothing was written.") }

@@ -26,5 +26,5 @@ struct KeyList: AsyncParsableCommand {
 
     @OptionGroup var list: PagedListOptions
 
-    func run() async throws { try await list.run(\.apiKeys.list, id: "id", columns: KeyCommand.columns) }
+    func run() async throws { try await list.run(\.apiKeys.list, id: "id", columns: KeyCommand.columns + ["stopped"]) }
 }

@@ -35,17 +35,20 @@ struct KeyUpdate: AsyncParsableCommand {
     )
     var expires: String?
 
+    @Flag(help: "Become the key's owner, so that it keeps working after its creator's account is disabled.")
+    var adopt = false
+
     @OptionGroup var options: ChangeOptions
 
     func validate() throws {
-        guard name != nil || !scopes.isEmpty || expires != nil else {
+        guard name != nil || !scopes.isEmpty || expires != nil || adopt else {
             throw ValidationError("Specify at least one option to change.")
         }
     }
 
     func run() async throws {
         try await options.run(\.apiKeys.update, id, id: "id") {
-            $0.name = name
+            ($0.name, $0.adopt) = (name, adopt ? true : nil)
             if !scopes.isEmpty { $0.limits[json: \.scopes] = .array(scopes.map { .string($0) }) }
             $0.limits[json: \.expiresAt] = expires == "never" ? .null : .string(ifPresent: expires)
         }

@@ -44,6 +44,9 @@ struct NumberImportCommand: AsyncParsableCommand {
     @Flag(help: "Add the customers that the file names, and update those that you have.")
     var addCustomers = false
 
+    @Flag(help: "Expect over a fifth of the rows to release their numbers or move them to other customers.")
+    var massChange = false
+
     @Option(help: ArgumentHelp("Write your numbers in service that the file lacks to this file.", valueName: "file"))
     var absent: String?
 
@@ -61,6 +64,7 @@ struct NumberImportCommand: AsyncParsableCommand {
         (run.query.blankCells, run.query.addCustomers) = (keepBlank ? .keep : .clear, addCustomers)
         run.query.keepReachability = customerChange.keepReachability
         run.query.correctCustomer = customerChange.correctCustomer
+        run.query.massChange = massChange ? true : nil
         (run.confirmation, run.absent) = (confirmation, absent)
         try await run.run(client)
     }

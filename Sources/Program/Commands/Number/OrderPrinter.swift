@@ -8,8 +8,8 @@ struct OrderPrinter {
     let options: OutputOptions
 
     func explain(_ undo: Model<API.OrderUndo>?) {
-        guard let id = undo?.held.releasedBy, !options.quiet else { return }
-        Terminal.say("To undo this while the numbers are aging, run: e164 order place reclaim --released-by \(id)")
+        guard let id = undo?.undoes ?? undo?.held?.releasedBy, !options.quiet else { return }
+        OrderUndo.explain(id)
     }
 
     /// Prints the results and exits with the status of the worst one. `wanted` defaults to the count of results.

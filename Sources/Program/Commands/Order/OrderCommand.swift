@@ -4,7 +4,7 @@ import ArgumentParser
 struct OrderCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "order",
-        abstract: "Allocate, update or release numbers in bulk, and manage large orders.",
-        subcommands: [OrderPlace.self, OrderList.self, OrderShow.self, OrderCancel.self]
+        abstract: "Allocate, update or release numbers in bulk, and follow or undo jobs.",
+        subcommands: [OrderPlace.self, OrderList.self, OrderShow.self, OrderCancel.self, OrderUndo.self]
     )
 }

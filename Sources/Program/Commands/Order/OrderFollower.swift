@@ -20,7 +20,10 @@ struct OrderFollower {
     }
 
     /// Follows the order, and exits with a failure status unless every number succeeded.
-    func follow(_ id: String) async throws {
+    func follow(_ id: String) async throws { try await end(wait(for: id)) }
+
+    /// Shows the order's progress, and returns it once it has ended.
+    func wait(for id: String) async throws -> Model<API.OrderJob> {
         var bar = ProgressBar(noun: "numbers", isQuiet: output.quiet)
         var first: Int?
         while true {
@@ -28,7 +31,7 @@ struct OrderFollower {
             first = first ?? job.position
             guard [.listing, .checking, .working, .undoing].contains(job.state) else {
                 bar.end()
-                return try await end(job)
+                return job
             }
             bar.show(
                 count: job.position,
@@ -56,7 +59,9 @@ struct OrderFollower {
     private func end(_ job: Model<API.OrderJob>) async throws {
         print(job)
 
-        if [.done, .notDone].contains(job.state), job.total == 0, !output.quiet { await explainEmptySelection() }
+        if [.done, .notDone].contains(job.state), job.total == 0, job.customers == nil, !output.quiet {
+            await explainEmptySelection()
+        }
         if job.state == .notDone { Terminal.say("No number was changed.") }
         if !output.quiet { Terminal.say("To see each number's result, run: e164 order show \(job.id) --results") }
         // A dry run ends in the state `not-done`. A failed all-or-nothing order ends in the same state, but has

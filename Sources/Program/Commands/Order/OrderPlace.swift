@@ -144,7 +144,7 @@ struct OrderPlace: AsyncParsableCommand {
         }
     }
 
-    private static let operations = API.Order.Operation.allCases.map(\.rawValue)
+    private static let operations = API.Order.Operation.allCases.filter { $0 != .undo }.map(\.rawValue)
 
     /// Whether the numbers are selected by filtering a carrier's inventory.
     private var isByFilters: Bool {
@@ -255,7 +255,7 @@ struct OrderPlace: AsyncParsableCommand {
             let report = try await client.v1.orders.place(id: id.part(part)) { $0 = order }.report
             results += report?.results ?? []
             if whole.undo == nil, var undo = report?.undo {
-                undo.held = Model { $0.releasedBy = id.text }
+                if undo.held == nil { undo.undoes = id.text } else { undo.held = Model { $0.releasedBy = id.text } }
                 whole.undo = undo
             }
             if let warnings = report?.warnings { whole.warnings = (whole.warnings ?? []) + warnings }

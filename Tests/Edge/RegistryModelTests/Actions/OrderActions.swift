@@ -9,6 +9,8 @@ extension World {
             Action(5) { try await $0.orderByFilter() },
             Action(3) { try await $0.releaseAndReclaim() },
             Action(3) { try await $0.undoBulkRelease() },
+            Action(4) { try await $0.undoAtOnce() },
+            Action(2) { try await $0.undoOldJob() },
             Action(2) { try await $0.repeatOldOrder() },
             Action(4) { try await $0.followJob() },
             Action(2) { try await $0.limitOpenPool() },

@@ -83,6 +83,8 @@ extension World {
             Request("GET /v1/port-queue", query: ports),
             Request("GET /v1/port-queue", query: [ocn, "view=all"]),
             Request("GET /v1/customers"),
+            Request("GET /v1/log", query: [ocn]),
+            Request("GET /v1/log", query: ["record=" + number().replacing("+", with: "%2B"), "format=csv"]),
             Request("GET /v1/accounts"),
             Request("GET /v1/api-keys"),
             Request("GET /v1/hooks"),

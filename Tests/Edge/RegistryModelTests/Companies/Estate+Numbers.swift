@@ -236,6 +236,11 @@ extension Estate {
             add(.barred, Request("GET /v1/orders/{id}", key), Request("DELETE /v1/orders/{id}", key))
         }
         add(.plain, Request("GET /v1/orders"))
+        add(
+            .harmful,
+            Request("GET /v1/log", query: ["limit=1000"]),
+            Request("GET /v1/log", query: ["ocn=" + victim.ocn])
+        )
 
         let (start, path) = ("POST /v1/imports", "/v1/imports/{id}")
         var job = Request("POST /v1/numbers/import", csv: "number,notes\nnonsense,rejected\n")

@@ -92,6 +92,7 @@ extension Oracle {
         default: observeChange(to: facts, &model, during: exchange)
         }
         if facts.isReclaimed { observeReclaim(of: facts, model) }
+        if exchange?.request["operation"] == "undo" { observeRestored(facts, model) }
         model.facts = facts
         model.versions.append((facts, model.present.holder))
         numbers[number] = model

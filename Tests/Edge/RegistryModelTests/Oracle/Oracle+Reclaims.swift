@@ -14,14 +14,20 @@ extension Oracle {
         }
     }
 
-    /// Runs after `observeChange`, which ends the credentials.
-    func observeReclaim(of facts: NumberFacts, _ model: NumberModel) {
-        let (number, versions) = (facts.number, model.versions.map(\.facts))
+    /// Earlier values belong to the present owner again, unless they were erased.
+    func observeRestored(_ facts: NumberFacts, _ model: NumberModel) {
+        let number = facts.number
         for (text, mark) in marks(in: Mark.candidates(in: facts.values.joined(separator: " "))) {
             if mark.isErased { report(.erasedValue("\(mark.kind)", in: "a reclaimed number"), text, about: number) }
             // A carrier that has bought the number meanwhile gets them too.
             marks[text]?.places.append(.number(number, period: model.past.count))
         }
+    }
+
+    /// Runs after `observeChange`, which ends the credentials.
+    func observeReclaim(of facts: NumberFacts, _ model: NumberModel) {
+        let (number, versions) = (facts.number, model.versions.map(\.facts))
+        observeRestored(facts, model)
         guard let index = versions.lastIndex(where: { $0.state != model.facts.state }),
             versions[index].isInService || model.facts.state == "available"
         else {

@@ -117,6 +117,17 @@ extension Oracle {
         if let carrier = carrier(routingBlockIn: exchange) {
             return what == "LRN" && carrier == old.carrier && Self.isNumber(old.number, in: exchange.subject)
         }
+        if request["operation"] == "undo" {
+            // It gives a number back, or returns it to a version that its carrier has had.
+            let earlier =
+                numbers[old.number]?.versions.dropLast(2).map(\.facts).filter { $0.carrier == new.carrier } ?? []
+            return !new.isInService
+                || earlier.contains {
+                    ($0.state, $0.customer, $0.addresses, $0.routingNumber) == (
+                        new.state, new.customer, new.addresses, new.routingNumber
+                    )
+                }
+        }
         guard selects(request, old) else { return false }
         switch what {
         case "state":

@@ -37,14 +37,12 @@ document.addEventListener("DOMContentLoaded", async () => {
   map.attributionControl.setPrefix(false);
   if (tiles) L.tileLayer(tiles, { attribution: place.dataset.attribution }).addTo(map);
   const [outline, codes] = await Promise.all([place.dataset.outline, place.dataset.map].map(url => fetch(url).then(r => r.json())));
-  const holdings = place.dataset.counts ? JSON.parse(place.dataset.counts) : null;
   const icon = (text, kind) => L.divIcon({ html: element("span", {}, text), className: "map-pin " + kind, iconSize: [14 + 6.5 * text.length, 20] });
   // A cluster's figure comes with its unit, so that it can't be taken for an area code.
-  const summary = markers => holdings ? markers.reduce((sum, marker) => sum + marker.options.count, 0).toLocaleString() + " numbers"
-    : markers.length > 3 ? markers.length + " codes" : markers.map(marker => marker.options.code).sort().join("/");
+  const summary = markers => markers.length > 3 ? markers.length + " codes" : markers.map(marker => marker.options.code).sort().join("/");
   const group = L.markerClusterGroup
     ? L.markerClusterGroup({
-      maxClusterRadius: zoom => holdings ? 100 : zoom < 8 ? 76 : 40, showCoverageOnHover: false, animate: false, spiderfyDistanceMultiplier: 1.6,
+      maxClusterRadius: zoom => zoom < 8 ? 76 : 40, showCoverageOnHover: false, animate: false, spiderfyDistanceMultiplier: 1.6,
       iconCreateFunction: cluster => icon(summary(cluster.getAllChildMarkers()), "map-cluster"),
     })
     : L.layerGroup();
@@ -55,11 +53,8 @@ document.addEventListener("DOMContentLoaded", async () => {
     form.ask();
   };
   for (const [code, name, latitude, longitude] of codes.areaCodes) {
-    if (holdings && !holdings[code]) continue;
-    const count = holdings?.[code], amount = count?.toLocaleString();
-    const title = code + " " + name + (holdings ? ", " + amount + " numbers" : "");
-    const marker = L.marker([latitude, longitude], { icon: icon(holdings ? code + ": " + amount : code, ""), code, count, title, alt: "Area code " + code });
-    marker.on("click", () => { if (form) choose("areaCode", code); else location.href = "/numbers?areaCode=1-" + code; });
+    const marker = L.marker([latitude, longitude], { icon: icon(code, ""), code, title: code + " " + name, alt: "Area code " + code });
+    marker.on("click", () => choose("areaCode", code));
     group.addLayer(marker);
   }
   map.addLayer(group);
@@ -71,7 +66,6 @@ document.addEventListener("DOMContentLoaded", async () => {
     map.on("moveend", () => setTimeout(label));
     label();
   }
-  if (!form) return;
   map.on("click", event => choose("near", event.latlng.lat.toFixed(4) + "," + event.latlng.wrap().lng.toFixed(4)));
   for (const name of ["areaCode", "place", "zip", "rateCentre"]) form.elements[name].addEventListener("input", () => { form.elements.near.value = ""; });
   // Show the area code of the first result, unless the user chose it on the map.

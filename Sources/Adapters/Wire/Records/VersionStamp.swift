@@ -1,31 +1,28 @@
 import Numbering
 
-/// What the index needs to know about a version that a system administrator wrote.
+/// What the index needs to know about who wrote a version, and when.
 ///
-/// Every node looks for this in every version that it accepts, so reading it allocates nothing, and for any other
-/// author ends at the role, which is a record's third value.
-package struct AdministratorStamp: Sendable {
+/// Every node reads this from every version, so reading it allocates nothing.
+package struct VersionStamp: Sendable {
     package private(set) var time: Timestamp = .epoch
     /// A digest of the actor, because an address can be erased.
     package private(set) var author: UInt32 = 0
+    package private(set) var role: Role = .carrier
+    package private(set) var isByNode: Bool = false
     /// The operation's stored code.
-    package private(set) var operation: UInt64 = 0
+    package private(set) var operationCode: UInt64 = 0
     /// A number's packed OCN, or 0.
     package private(set) var carrier: UInt32 = 0
+    package private(set) var job: JobMark?
 
-    private static let erasedAuthor: UInt32 = Array(MailAddress.erased.text.utf8).withUnsafeBytes(digest)
+    private static let erasedAuthor: UInt32 = author(named: MailAddress.erased.text)
 
     package var isAuthorErased: Bool { author == Self.erasedAuthor }
+    package var operation: Operation? { Operation(wireCode: operationCode) }
 
-    /// Whether the operation is one that adds numbers to an inventory.
-    package var isAllocation: Bool {
-        switch Operation(wireCode: operation) {
-        case .allocateNumber, .reserveNumber, .importNumbers, .takeOverNumber: true
-        default: false
-        }
-    }
+    package static func author(named actor: String) -> UInt32 { Array(actor.utf8).withUnsafeBytes(digest) }
 
-    /// Returns `nil` for other roles' versions, for nodes' own work, and for versions that only count an attempt.
+    /// Returns `nil` for versions that only count an attempt.
     package init?(content: [UInt8], isNumber: Bool) {
         guard content.withUnsafeBytes({ try? read(ProtobufReader($0), isNumber: isNumber) }) == true else { return nil }
     }
@@ -46,31 +43,30 @@ package struct AdministratorStamp: Sendable {
             default: try reader.skip(tag)
             }
         }
-        if !hasOperation, let last = try lastRequest?.requestOperation() { operation = last }
+        if !hasOperation, let last = try lastRequest?.requestOperation() { operationCode = last }
         return isFound
     }
 
     private mutating func read(provenance: ProtobufReader, hasOperation: inout Bool) throws(WireError) -> Bool {
         var reader = provenance
         var actor = UnsafeRawBufferPointer(start: nil, count: 0)
-        var role = Role.carrier.wireCode
+        var jobAge: Int64 = 0
         while let tag = try reader.tag() {
             switch tag {
             case .varint(1): time = try reader.time("provenance.time")
             case .bytes(2): actor = try reader.bytes()
-            case .varint(3): role = try reader.varint()
-            // A carrier's role is not written, so the node that follows it settles the question.
-            case .varint(4) where role != Role.systemAdministrator.wireCode: return false
-            case .varint(5): operation = try reader.varint()
+            case .varint(3): role = try reader.code("provenance.role")
+            case .varint(5): operationCode = try reader.varint()
             case .bytes(6), .bytes(7):
                 hasOperation = true
                 try reader.skip(tag)
             case .varint(9): if try reader.flag() { return false }
+            case .varint(11): jobAge = try reader.zigZag()
+            case .fixed64(12): job = JobMark(age: jobAge, before: time, digest: try reader.fixed64())
             default: try reader.skip(tag)
             }
         }
-        guard role == Role.systemAdministrator.wireCode, !actor.starts(with: "node:".utf8) else { return false }
-        author = Self.digest(actor)
+        (author, isByNode) = (Self.digest(actor), actor.starts(with: "node:".utf8))
         return true
     }
 

@@ -1,0 +1,53 @@
+import ArgumentParser
+import Numbering
+import RegistryClient
+import RegistryContract
+
+/// `e164 order undo`.
+struct OrderUndo: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "undo",
+        abstract: "Undo an order or an import of the last 30 days.",
+        discussion: """
+            Each number and customer returns to what it was before the job. One that has changed again since is left \
+            alone, and the exit status is then 1. PINs, passwords, certificates, stopped ports and erased data don't \
+            come back. A number that the job allocated over ten minutes ago is released, and ages.
+
+            Examples:
+              e164 order undo 7f0c2a31 --dry-run
+              e164 order undo 7f0c2a31
+            """
+    )
+
+    @Argument(help: "The job's ID, which `e164 order list` and `e164 log` show.")
+    var id: String
+
+    @OptionGroup var dryRun: DryRunOptions
+    @OptionGroup var confirmation: Confirmation
+    @OptionGroup var request: RequestOptions
+    @OptionGroup(title: "Output") var output: OutputOptions
+    @OptionGroup(title: "Cluster") var client: ClientOptions
+
+    static func explain(_ id: String) { Terminal.say("To undo this, run: e164 order undo \(id)") }
+
+    func run() async throws {
+        try await client.run { client in
+            let follower = OrderFollower(client: client, output: output)
+            func place(isDryRun: Bool) async throws -> String {
+                let response = try await client.v1.orders.place(id: isDryRun ? nil : request.id) {
+                    ($0.operation, $0.undoes, $0.dryRun) = (.undo, id, isDryRun)
+                }
+                return response.job?.id ?? ""
+            }
+            var question: String = "Undo the job \(id)?"
+            if confirmation.hasAudience, !dryRun.isOn {
+                let trial: Model<API.OrderJob> = try await follower.wait(for: place(isDryRun: true))
+                Terminal.say("To see what would change, run: e164 log --job \(id)")
+                let lost: String = trial.routes.map { $0.impact.sentences.map { $0 + " " }.joined() } ?? ""
+                question = lost + "Restore \(trial.counts.possible) numbers, and leave \(trial.counts.rejected) alone?"
+            }
+            try confirmation.ask(question, unless: dryRun)
+            try await follower.follow(place(isDryRun: dryRun.isOn))
+        }
+    }
+}

@@ -1,0 +1,75 @@
+import Algorithms
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+/// Lists who changed what, newest first, from this node's replica.
+///
+/// The index only finds versions. Each comes from its record's history, so a reader sees nothing that it can't see there.
+package struct Log: Sendable {
+    let records: Records
+    let numbers: Numbers
+    let orders: Orders
+    let blocks: Blocks
+    let areaCodes: AreaCodes
+    let ocns: OCNs
+    let apiKeys: APIKeys
+    let accounts: Accounts
+
+    /// A page can be short, or empty, although there are older changes.
+    package func list(_ query: LogQuery, caller: Caller) async throws(RequestFailure) -> Page<LogEntry, String> {
+        var query: LogQuery = query
+        (query.ocn, query.limit) = (query.ocn ?? caller.ocn, max(1, min(query.limit, records.limits.pageSize)))
+        for operation in [Operation.listHoldings, .readHistory] {
+            try records.authorize(operation, caller: caller, resource: .init(ocn: query.ocn))
+        }
+        let search = try await LogSearch(query, in: self, for: caller)
+        var page = Page<LogEntry, String>(items: [], next: nil, asOf: records.now)
+        var cursor: [UInt8]? = query.cursor.flatMap { Hexadecimal.decode($0) }
+        guard (cursor == nil) == (query.cursor == nil) else {
+            throw .invalid("cursor", rule: "must be the `next` value of a previous page")
+        }
+        // Hidden versions must not make a page take long.
+        for _ in 0..<8 where page.items.count < query.limit {
+            let (entries, next) = await search.entries(after: cursor, count: query.limit - page.items.count)
+            (page.items, cursor) = (page.items + entries, next)
+            guard next != nil else { break }
+        }
+        page.next = cursor.map { Hexadecimal.encode($0) }
+        return page
+    }
+
+    /// Returns `nil` if the reader may not see the version, or if it only notes a login or a use.
+    func entry(_ key: RegisterKey, version: UInt64, for caller: Caller) async -> LogEntry? {
+        guard let subject = LogEntry.Subject(key) else { return nil }
+        var found: HistoryEntry? = try? await history(of: subject, HistoryWindow(after: version - 1, limit: 1), caller)
+            .entries.first
+        if found == nil, case .number = subject { found = await numbers.portOut(key, version: version, for: caller) }
+        guard let change = found else { return nil }
+        var entry = LogEntry(subject: subject, change: change)
+        switch subject {
+        case .number: return entry
+        case .customer(let id): entry.name = numbers.customers.known(id, caller: caller)?.name
+        case .apiKey(let id): entry.name = records.tables.apiKey(id)?.record.name.unlessSealed
+        case .account(let mail): entry.name = records.tables.account(mail)?.record.name.unlessSealed
+        case .block, .areaCode, .carrier: break
+        }
+        let counters: [String] = ["lastUsedAt", "wrongPasswords", "lockedUntil", "sessionGeneration"]
+        return change.changes.allSatisfy { counters.contains($0.field) } && change.erasure.ordered.isEmpty ? nil : entry
+    }
+
+    func history(of subject: LogEntry.Subject, _ window: HistoryWindow, _ caller: Caller)
+        async throws(RequestFailure) -> RecordHistory
+    {
+        switch subject {
+        case .number(let number): try await numbers.history(of: number, window, caller: caller)
+        case .customer(let id): try await numbers.customers.history(of: id, window, caller: caller)
+        case .block(let block): try await blocks.history(of: block, window, caller: caller)
+        case .areaCode(let code): try await areaCodes.history(of: code, window, caller: caller)
+        case .carrier(let ocn): try await ocns.history(of: ocn, window, caller: caller)
+        case .apiKey(let id): try await apiKeys.history(of: id, window, caller: caller)
+        case .account(let mail): try await accounts.history(of: mail, window, caller: caller)
+        }
+    }
+}
