@@ -88,6 +88,7 @@ extension Maker {
         record.passkeys = (0..<2).compactMap { _ in optional { $0.passkey() } }
         record.recoveryCode = optional { $0.bytes(atMost: 32) }
         record.company = element([nil, "alpha"])
+        record.isReadOnly = chance()
         record.linkedCustomers = array(atMost: 2) { CustomerID(ocn: $0.ocn(), bits: $0.anyNumber()) }
         record.passwordResetAt = optional { $0.time() }
         record.providerName = optional { ProviderName(issuer: $0.text(), subject: $0.text()) }

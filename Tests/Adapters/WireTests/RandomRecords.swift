@@ -73,6 +73,7 @@ extension Maker {
             source: optional { $0.text() }
         )
         provenance.trailingAttempts = counter()
+        provenance.job = optional { JobMark(start: $0.time(), digest: $0.anyNumber() | 1) }
         if let last = requests.entries.last, !chance(4) {
             provenance.requestID = last.request.id
             if !chance(4) { provenance.operation = last.operation }

@@ -488,6 +488,12 @@ nonisolated struct WireProvenance: Sendable {
   /// The version only seals private values for another company. It repeats the provenance before it, as one more attempt.
   var resealed: Bool = false
 
+  /// Milliseconds since the start of the order or import that wrote the version.
+  var jobAge: Int64 = 0
+
+  /// A hash of that job's ID and of its carrier or customer. Absent outside a job.
+  var jobDigest: UInt64 = 0
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -2614,37 +2620,40 @@ nonisolated struct WireBlock: @unchecked Sendable {
 }
 
 /// The numbering plan of a country code.
-nonisolated struct WireCountry: Sendable {
+// Its storage is a class, which is copied before it is written while anybody else has it.
+nonisolated struct WireCountry: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   var provenance: WireProvenance {
-    get {_provenance ?? WireProvenance()}
-    set {_provenance = newValue}
+    get {_storage._provenance ?? WireProvenance()}
+    set {_uniqueStorage()._provenance = newValue}
   }
   /// Returns true if `provenance` has been explicitly set.
-  var hasProvenance: Bool {self._provenance != nil}
+  var hasProvenance: Bool {_storage._provenance != nil}
   /// Clears the value of `provenance`. Subsequent reads from it will return its default value.
-  mutating func clearProvenance() {self._provenance = nil}
+  mutating func clearProvenance() {_uniqueStorage()._provenance = nil}
 
-  var requests: [WireRequest] = []
+  var requests: [WireRequest] {
+    get {_storage._requests}
+    set {_uniqueStorage()._requests = newValue}
+  }
 
   var plan: WirePlanValue {
-    get {_plan ?? WirePlanValue()}
-    set {_plan = newValue}
+    get {_storage._plan ?? WirePlanValue()}
+    set {_uniqueStorage()._plan = newValue}
   }
   /// Returns true if `plan` has been explicitly set.
-  var hasPlan: Bool {self._plan != nil}
+  var hasPlan: Bool {_storage._plan != nil}
   /// Clears the value of `plan`. Subsequent reads from it will return its default value.
-  mutating func clearPlan() {self._plan = nil}
+  mutating func clearPlan() {_uniqueStorage()._plan = nil}
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
 
-  fileprivate var _provenance: WireProvenance? = nil
-  fileprivate var _plan: WirePlanValue? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 /// A custom field's value on a number. The privacy class is written as in the API.
@@ -4134,6 +4143,11 @@ nonisolated struct WireAccount: @unchecked Sendable {
   /// Clears the value of `sponsor`. Subsequent reads from it will return its default value.
   mutating func clearSponsor() {_uniqueStorage()._sponsor = nil}
 
+  var isReadOnly: Bool {
+    get {_storage._isReadOnly}
+    set {_uniqueStorage()._isReadOnly = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -4844,7 +4858,7 @@ nonisolated extension WireCompanyType: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension WireProvenance: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Provenance"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}time\0\u{1}actor\0\u{1}role\0\u{1}node\0\u{1}operation\0\u{3}request_uuid\0\u{3}request_id\0\u{1}source\0\u{3}trailing_attempts\0\u{1}resealed\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}time\0\u{1}actor\0\u{1}role\0\u{1}node\0\u{1}operation\0\u{3}request_uuid\0\u{3}request_id\0\u{1}source\0\u{3}trailing_attempts\0\u{1}resealed\0\u{3}job_age\0\u{3}job_digest\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4862,6 +4876,8 @@ nonisolated extension WireProvenance: SwiftProtobuf.Message, SwiftProtobuf._Mess
       case 8: try { try decoder.decodeSingularStringField(value: &self._source) }()
       case 9: try { try decoder.decodeSingularUInt64Field(value: &self.trailingAttempts) }()
       case 10: try { try decoder.decodeSingularBoolField(value: &self.resealed) }()
+      case 11: try { try decoder.decodeSingularSInt64Field(value: &self.jobAge) }()
+      case 12: try { try decoder.decodeSingularFixed64Field(value: &self.jobDigest) }()
       default: break
       }
     }
@@ -4902,6 +4918,12 @@ nonisolated extension WireProvenance: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if self.resealed != false {
       try visitor.visitSingularBoolField(value: self.resealed, fieldNumber: 10)
     }
+    if self.jobAge != 0 {
+      try visitor.visitSingularSInt64Field(value: self.jobAge, fieldNumber: 11)
+    }
+    if self.jobDigest != 0 {
+      try visitor.visitSingularFixed64Field(value: self.jobDigest, fieldNumber: 12)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -4916,6 +4938,8 @@ nonisolated extension WireProvenance: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if lhs._source != rhs._source {return false}
     if lhs.trailingAttempts != rhs.trailingAttempts {return false}
     if lhs.resealed != rhs.resealed {return false}
+    if lhs.jobAge != rhs.jobAge {return false}
+    if lhs.jobDigest != rhs.jobDigest {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -7107,41 +7131,81 @@ nonisolated extension WireCountry: SwiftProtobuf.Message, SwiftProtobuf._Message
   static let protoMessageName: String = _protobuf_package + ".Country"
   static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}plan\0")
 
+  fileprivate class _StorageClass {
+    var _provenance: WireProvenance? = nil
+    var _requests: [WireRequest] = []
+    var _plan: WirePlanValue? = nil
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _provenance = source._provenance
+      _requests = source._requests
+      _plan = source._plan
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularMessageField(value: &self._provenance) }()
-      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.requests) }()
-      case 3: try { try decoder.decodeSingularMessageField(value: &self._plan) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._provenance) }()
+        case 2: try { try decoder.decodeRepeatedMessageField(value: &_storage._requests) }()
+        case 3: try { try decoder.decodeSingularMessageField(value: &_storage._plan) }()
+        default: break
+        }
       }
     }
   }
 
   func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    try { if let v = self._provenance {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
-    } }()
-    if !self.requests.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.requests, fieldNumber: 2)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      try { if let v = _storage._provenance {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+      } }()
+      if !_storage._requests.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._requests, fieldNumber: 2)
+      }
+      try { if let v = _storage._plan {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+      } }()
     }
-    try { if let v = self._plan {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
-    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
   static func ==(lhs: WireCountry, rhs: WireCountry) -> Bool {
-    if lhs._provenance != rhs._provenance {return false}
-    if lhs.requests != rhs.requests {return false}
-    if lhs._plan != rhs._plan {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._provenance != rhs_storage._provenance {return false}
+        if _storage._requests != rhs_storage._requests {return false}
+        if _storage._plan != rhs_storage._plan {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -9214,7 +9278,7 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Account"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}mail\0\u{1}name\0\u{1}role\0\u{1}ocn\0\u{3}is_verified\0\u{3}is_disabled\0\u{3}created_at\0\u{1}password\0\u{3}password_attempts\0\u{3}access_code\0\u{3}session_generation\0\u{1}passkeys\0\u{1}customer\0\u{3}provider_name\0\u{3}password_reset_at\0\u{3}recovery_code\0\u{3}linked_customers\0\u{1}company\0\u{1}sponsor\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}mail\0\u{1}name\0\u{1}role\0\u{1}ocn\0\u{3}is_verified\0\u{3}is_disabled\0\u{3}created_at\0\u{1}password\0\u{3}password_attempts\0\u{3}access_code\0\u{3}session_generation\0\u{1}passkeys\0\u{1}customer\0\u{3}provider_name\0\u{3}password_reset_at\0\u{3}recovery_code\0\u{3}linked_customers\0\u{1}company\0\u{1}sponsor\0\u{3}is_read_only\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -9238,6 +9302,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
     var _linkedCustomers: [String] = []
     var _company: String? = nil
     var _sponsor: String? = nil
+    var _isReadOnly: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -9269,6 +9334,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
       _linkedCustomers = source._linkedCustomers
       _company = source._company
       _sponsor = source._sponsor
+      _isReadOnly = source._isReadOnly
     }
   }
 
@@ -9308,6 +9374,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
         case 19: try { try decoder.decodeRepeatedStringField(value: &_storage._linkedCustomers) }()
         case 20: try { try decoder.decodeSingularStringField(value: &_storage._company) }()
         case 21: try { try decoder.decodeSingularStringField(value: &_storage._sponsor) }()
+        case 22: try { try decoder.decodeSingularBoolField(value: &_storage._isReadOnly) }()
         default: break
         }
       }
@@ -9383,6 +9450,9 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
       try { if let v = _storage._sponsor {
         try visitor.visitSingularStringField(value: v, fieldNumber: 21)
       } }()
+      if _storage._isReadOnly != false {
+        try visitor.visitSingularBoolField(value: _storage._isReadOnly, fieldNumber: 22)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -9413,6 +9483,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
         if _storage._linkedCustomers != rhs_storage._linkedCustomers {return false}
         if _storage._company != rhs_storage._company {return false}
         if _storage._sponsor != rhs_storage._sponsor {return false}
+        if _storage._isReadOnly != rhs_storage._isReadOnly {return false}
         return true
       }
       if !storagesAreEqual {return false}
