@@ -26,7 +26,7 @@ struct LifeCycleTests {
 
         subscriber without a number
         available      denied    >assigned denied    denied     denied    -          denied        denied          denied       -               -               -
-        reserved       denied    >assigned denied    denied     denied    nh         denied        denied          denied       nh              nh              nh
+        reserved       denied    reserved  denied    denied     denied    nh         denied        denied          denied       nh              nh              nh
         assigned       denied    taken     denied    denied     denied    nh         denied        denied          denied       nh              nh              nh
         suspended      denied    taken     denied    denied     denied    nh         denied        denied          denied       nh              nh              nh
         aging          denied    aging     denied    denied     denied    nh         denied        denied          denied       nh              nh              nh

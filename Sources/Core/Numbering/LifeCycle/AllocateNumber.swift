@@ -149,7 +149,8 @@ package struct AllocateNumber: Sendable {
         }
         let state = current.effectiveState(at: context.now)
         guard let move = LifeCycle.move(of: .allocateNumber, from: state, isHeld: current.ocn != nil),
-            !move.guards.contains(.ownReservation) || current.ocn == ocn
+            // Somebody who signs up acts for the registrar, but must not get a number that it has set aside.
+            !move.guards.contains(.ownReservation) || current.ocn == ocn && context.caller.role != .subscriber
         else {
             return current.refusalOfTaking(at: context.now)
         }
