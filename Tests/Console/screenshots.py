@@ -126,7 +126,7 @@ def fill(demo):
         page.open(NUMBER)
         page.find("details.edit summary").click()
         page.fill(cnam="JANE SMITH").press("Save changes")
-        page.open("/numbers/+12125550110").press("Reserve for 45 days")
+        page.open("/numbers/+12125550110").press("Reserve for 30 days")
         page.open("/keys").fill(name="Billing system").press("Create API key")
         # Another carrier asks for numbers; one moves by PIN.
         page.open("/numbers/+12125550107").press("Generate PIN")

@@ -66,6 +66,9 @@ static const cconsole_file files[] = {
     {"templates/activity.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/activity.mustache"
     , 0}},
+    {"templates/address-offer.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/address-offer.mustache"
+    , 0}},
     {"templates/administration-entry.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/administration-entry.mustache"
     , 0}},

@@ -5,11 +5,13 @@ import Wire
 extension Numbers {
     /// An action on a held number that can be judged before its form is filled in.
     public enum Offer: Sendable {
-        case update, suspend, resume, reclaim, markIntermediate, quarantine, release, lock, unlock, invite, setPIN
+        case allocate, update, suspend, resume, reclaim, markIntermediate, quarantine, release, lock, unlock, invite,
+            setPIN
     }
 
     /// Whether the caller could take an action on a number that was just read.
     package func allows(_ offer: Offer, on entry: Versioned<NumberRecord>, caller: Caller) -> Bool {
+        guard offer != .allocate || entry.record.state == .reserved && caller.carrier != nil else { return false }
         // A lock or a quarantine takes the number out of its port order, so the order does not block them.
         let order = offer == .lock || offer == .quarantine ? nil : entry.record.boundOrder
         // On another member company's number, these become proposals.
@@ -47,6 +49,10 @@ extension Numbers {
         case .lock: return NumberAction.lock(nil).command(on: number, context)
         case .unlock: return NumberAction.unlock(nil).command(on: number, context)
         case .release: return releaseCommand(number, context: context)
+        case .allocate:
+            guard let ocn = context.caller.carrier else { fallthrough }
+            decide =
+                allocation(of: number, to: ocn, changes: .none, context: context, facts: facts(about: number)).decide
         case .update: decide = updating(number, changes: .none, context: context).decide
         case .reclaim:
             let claim = claim(of: context.caller.ocn ?? record.ocn, to: number)

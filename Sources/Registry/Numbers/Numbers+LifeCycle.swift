@@ -11,18 +11,16 @@ extension Numbers {
         _ number: TelephoneNumber,
         for ocn: OCN?,
         days: Int = ReserveNumber.standardDays,
+        changes: NumberChanges = .none,
         _ request: RegistryRequest
     ) async throws(RequestFailure) -> Versioned<NumberRecord> {
         guard let ocn = ocn ?? request.caller.ocn else { throw .rejected(.field(.missingOCN)) }
         let context = records.context(request)
         return try await records.deciding(about: number) {
-            let reserve = ReserveNumber(
-                context: context,
-                claim: claim(of: ocn, to: number),
-                days: days,
-                id: records.identifiers.recordID(at: context.now),
-                gusi: records.identifiers.gusi()
-            )
+            let directory: OCN? = request.caller.customerDirectory(for: ocn)
+            let named: NumberChanges = try await customers.naming(changes, at: directory, for: [number], request)
+            if named.customer != nil { try await records.startUsing(Self.reservingFeature) }
+            let reserve: ReserveNumber = reservation(of: number, for: ocn, days: days, named, context)
             let command = Command(key: RegisterKeys.key(number), decide: reserve.decide)
             try refuse(earlyRefusal(reserve.refusalWithoutRecord, of: command))
             return try await run(command, countedFor: quotaHolder(number, ocn, reserve.claim.facts, context))
@@ -148,6 +146,26 @@ extension Numbers {
     }
 
     // MARK: - Making commands
+
+    static let reservingFeature: String = "reservations in bulk or for a customer"
+
+    func reservation(
+        of number: TelephoneNumber,
+        for ocn: OCN,
+        days: Int,
+        _ changes: NumberChanges,
+        _ context: CommandContext
+    ) -> ReserveNumber {
+        var reserve = ReserveNumber(
+            context: context,
+            claim: claim(of: ocn, to: number),
+            days: days,
+            id: records.identifiers.recordID(at: context.now),
+            gusi: records.identifiers.gusi()
+        )
+        reserve.changes = changes
+        return reserve
+    }
 
     func claim(of ocn: OCN?, to number: TelephoneNumber) -> NumberClaim {
         NumberClaim(

@@ -7,7 +7,7 @@ extension Order {
     package var spansCarriers: Bool {
         switch selection {
         case .numbers, .matching, .job: false
-        case .range, .block: operation != .allocate
+        case .range, .block: !operation.isTaking
         case .holdings(let query): query.ocn == nil
         }
     }

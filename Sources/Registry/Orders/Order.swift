@@ -16,11 +16,16 @@ public struct Order: Sendable {
         case reclaim
         /// Returns records to what they were before a job.
         case undo
+        case reserve
+
+        /// Whether it takes available numbers. The others change numbers that a carrier has.
+        package var isTaking: Bool { self == .allocate || self == .reserve }
 
         /// The operation that the caller must be permitted to perform in order to use this action.
         var permission: Numbering.Operation {
             switch self {
             case .allocate: .allocateNumber
+            case .reserve: .reserveNumber
             case .release: .releaseNumber
             case .update, .undo: .updateNumber
             case .lock: .lockNumber
@@ -58,6 +63,8 @@ public struct Order: Sendable {
     package var changes: NumberChanges
     /// The locks to set or remove, or `nil` for the lock that belongs to the caller's role.
     public var locks: NumberLocks?
+    /// The length of a reservation, or `nil` for the standard one.
+    package var days: Int?
     /// Whether to report what would happen without writing anything.
     public var isDryRun: Bool
     /// Whether the order must succeed completely. If a preliminary check finds an unavailable number, nothing is

@@ -51,6 +51,7 @@ extension OrderJob {
                 value.text
             )
         }
+        if let days { lines.add("days", "\(days)") }
         if let locks { lines.add("locks", "\(locks.rawValue)") }
         if isDryRun { lines.add("dry-run") }
         if isAllOrNothing { lines.add("all-or-nothing") }
@@ -94,6 +95,7 @@ extension OrderJob {
             ocn: lines["ocn"]?.first.flatMap { OCN($0) },
             changes: changes,
             locks: lines["locks"]?.first.flatMap { UInt8($0) }.map { NumberLocks(rawValue: $0) },
+            days: lines["days"]?.first.flatMap { Int($0) },
             isDryRun: lines["dry-run"] != nil,
             isAllOrNothing: lines["all-or-nothing"] != nil,
             createdAt: createdAt,

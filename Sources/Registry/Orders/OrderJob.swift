@@ -81,6 +81,7 @@ public struct OrderJob: Equatable, Sendable {
     let ocn: OCN?
     private(set) var changes: NumberChanges
     let locks: NumberLocks?
+    let days: Int?
     public let isDryRun: Bool
     public let isAllOrNothing: Bool
     public let createdAt: Timestamp
@@ -123,7 +124,7 @@ public struct OrderJob: Equatable, Sendable {
         RouteWarning.Kind.allCases.compactMap { kind in warned[kind].map { RouteWarning(kind, count: $0) } }
     }
     /// A real release is meant to end calls, and counting them would only slow it.
-    package var countsRoutes: Bool { operation != .allocate && (isDryRun || operation != .release) }
+    package var countsRoutes: Bool { !operation.isTaking && (isDryRun || operation != .release) }
     /// The node that is running the job, and the time of that node's last heartbeat.
     public internal(set) var node: UInt16
     public internal(set) var updatedAt: Timestamp
@@ -136,7 +137,7 @@ public struct OrderJob: Equatable, Sendable {
     static func firstStep(_ isTrial: Bool) -> Step { isTrial ? .checking : .working }
 
     /// Whether a partial result is rolled back. Only allocations can be rolled back.
-    var isUndone: Bool { isAllOrNothing && operation == .allocate }
+    var isUndone: Bool { isAllOrNothing && operation.isTaking }
 
     var request: RegistryRequest { RegistryRequest(id: requestID, caller: caller).asJob(since: createdAt) }
 
@@ -148,7 +149,7 @@ public struct OrderJob: Equatable, Sendable {
             ocn: ocn,
             changes: newCustomer.map(changes.naming) ?? changes
         )
-        order.locks = locks
+        (order.locks, order.days) = (locks, days)
         order.isDryRun = step.isTrial
         if case .job(let id) = self.selection { order.undone = id }
         // A release can have covered more carriers, and only the query tells whose release it was.
@@ -196,7 +197,8 @@ public struct OrderJob: Equatable, Sendable {
     /// Whether a retried request describes the same order.
     func isSameOrder(as other: OrderJob) -> Bool {
         operation == other.operation && hasSameSelection(as: other) && ocn == other.ocn && changes == other.changes
-            && locks == other.locks && isDryRun == other.isDryRun && isAllOrNothing == other.isAllOrNothing
+            && locks == other.locks && days == other.days && isDryRun == other.isDryRun
+            && isAllOrNothing == other.isAllOrNothing
     }
 
     /// Whether two jobs select the same numbers. Only a query's filters are stored and compared, because restrictions
@@ -224,7 +226,7 @@ extension OrderJob {
         ocn = order.ocn
         carriers = order.carriers
         changes = order.changes
-        locks = order.locks
+        (locks, days) = (order.locks, order.days)
         isDryRun = order.isDryRun
         isAllOrNothing = order.isAllOrNothing
         createdAt = now

@@ -90,14 +90,14 @@ extension Orders {
         _ request: RegistryRequest,
         _ work: ([Item]) async -> Value
     ) async throws(RequestFailure) -> Value {
-        let (claims, ocn) = (order.operation == .allocate ? list : [], order.ocn ?? request.caller.ocn)
+        let (claims, ocn) = (order.operation.isTaking ? list : [], order.ocn ?? request.caller.ocn)
         let doubts = numbers.doubts(
             about: claims.lazy.map { ($0, ocn) },
             order.changes.alternativeProvider.map { [$0] } ?? []
         )
         return try await records.deciding(confirming: doubts) { () async throws(RequestFailure) in
             var items = try await items(order, list, request)
-            if let ocn = order.ocn, order.operation != .allocate, request.caller.role == .systemAdministrator {
+            if let ocn = order.ocn, !order.operation.isTaking, request.caller.role == .systemAdministrator {
                 guard await records.ocn(ocn) != nil else { throw .rejected(.ocnUnknown(ocn)) }
                 for index in items.indices { items[index].require(ocn, at: records.now) }
             }
@@ -125,7 +125,7 @@ extension Orders {
     ) async throws(RequestFailure) -> [Item] {
         let context = records.context(request)
         var order = order
-        if order.operation == .allocate { _ = try holder(order, request) }
+        if order.operation.isTaking { _ = try holder(order, request) }
         order.changes = try await changes(of: order, numbers, request)
         let rule = await self.numbers.routes.rule(
             for: order.changes.routingNumber,
@@ -135,6 +135,19 @@ extension Orders {
         switch order.operation {
         case .allocate:
             return allocations(of: numbers, to: try holder(order, request), order.changes, rule, context)
+        case .reserve:
+            let (ocn, days): (OCN, Int) = (try holder(order, request), order.days ?? ReserveNumber.standardDays)
+            if !order.isDryRun { try await records.startUsing(Numbers.reservingFeature) }
+            return numbers.map { number in
+                let reserve = self.numbers.reservation(of: number, for: ocn, days: days, order.changes, context)
+                let command = Command(key: RegisterKeys.key(number), decide: reserve.decide)
+                return Item(
+                    number: number,
+                    command: command,
+                    refusal: self.numbers.earlyRefusal(reserve.refusalWithoutRecord, of: command),
+                    countedFor: self.numbers.quotaHolder(number, ocn, reserve.claim.facts, context)
+                )
+            }
         case .release:
             return numbers.map { Item(number: $0, command: self.numbers.releaseCommand($0, context: context)) }
         case .update:
@@ -220,13 +233,13 @@ extension Order {
     /// The conflict between the order's options, if any.
     var flaw: FieldError? {
         switch selection {
-        case .matching where operation != .allocate:
+        case .matching where !operation.isTaking:
             return FieldError(
                 field: "matching",
                 value: "",
-                rule: "can be used only to allocate numbers; use 'where' to select held numbers"
+                rule: "can be used only to allocate or reserve numbers; use 'where' to select held numbers"
             )
-        case .holdings where operation == .allocate:
+        case .holdings where operation.isTaking:
             let rule = "cannot be used to allocate numbers; use 'matching' to select available numbers"
             return FieldError(field: "where", value: "", rule: rule)
         case .job where operation != .undo:
@@ -247,11 +260,16 @@ extension Order {
         case .allocate, .release: break
         case .update where changes == .none:
             return FieldError(field: "fields", value: "", rule: "must name at least one field to change")
-        case .update: break
+        case .reserve where changes.without(.customer) != .none:
+            return FieldError(field: "fields", value: "", rule: "can name only the customer of a reservation")
+        case .update, .reserve: break
         case .lock, .unlock, .suspend, .resume, .reclaim, .undo:
             guard changes == .none else {
                 return FieldError(field: "fields", value: "", rule: "can be used only to allocate or update numbers")
             }
+        }
+        guard days == nil || operation == .reserve else {
+            return FieldError(field: "days", value: "", rule: "can be used only to reserve numbers")
         }
         guard locks == nil || operation == .lock || operation == .unlock else {
             return FieldError(field: "locks", value: "", rule: "can be used only to lock or unlock numbers")

@@ -45,6 +45,7 @@ extension Orders {
     /// Finds the customers that an order names, and refuses it if it has a problem that would affect every number.
     private func resolve(_ order: Order, in job: inout OrderJob) async throws(RequestFailure) {
         if case .id(let id) = try await changes(of: order, [], job.request).customer { job.newCustomer = id }
+        if order.operation == .reserve { try await records.startUsing(Numbers.reservingFeature) }
         if case .job(let id) = job.selection {
             job.total = try await count(undoing: id, job.caller)
             try await records.startUsing("jobs that undo another")
@@ -131,7 +132,7 @@ extension Orders {
             throw .invalid("range", value: "\(first)", rule: "must not extend past the highest valid telephone number")
         }
         switch order.operation {
-        case .allocate: _ = try holder(order, request)
+        case .allocate, .reserve: _ = try holder(order, request)
         case .release, .update, .lock, .unlock, .suspend, .resume, .reclaim, .undo:
             try refuse(denial(of: order, to: request.caller))
         }

@@ -71,10 +71,10 @@ public final class Orders: Sendable {
         guard count <= records.limits.orderSize else { throw .tooLarge(count: count, limit: records.limits.orderSize) }
     }
 
-    /// Returns the carrier that an allocation is for, if the caller may allocate to it.
+    /// Returns the carrier that takes the numbers, if the caller may act for it.
     func holder(_ order: Order, _ request: RegistryRequest) throws(RequestFailure) -> OCN {
         guard let ocn = order.ocn ?? request.caller.ocn else { throw .rejected(.field(.missingOCN)) }
-        try records.authorize(.allocateNumber, caller: request.caller, resource: .init(ocn: ocn))
+        try records.authorize(order.operation.permission, caller: request.caller, resource: .init(ocn: ocn))
         return ocn
     }
 
@@ -87,7 +87,7 @@ public final class Orders: Sendable {
     ) async throws(RequestFailure) -> OrderReport {
         try check(numbers.count)
         let verdict =
-            order.isAllOrNothing && order.operation == .allocate ? OrderVerdict(on: numbers, request, in: records) : nil
+            order.isAllOrNothing && order.operation.isTaking ? OrderVerdict(on: numbers, request, in: records) : nil
 
         if order.isDryRun || order.isAllOrNothing {
             var tried = order

@@ -82,7 +82,7 @@ extension Ports {
         query.customer = .id(id)
         while true {
             let page = try await self.numbers.list(query, caller: caller)
-            found += page.items.map(\.record.number)
+            found += page.items.filter { $0.record.state != .reserved }.map(\.record.number)
             guard found.count <= limit else {
                 let rule = "must be specified because the customer has more numbers than the limit of \(limit)"
                 throw .invalid("numbers", rule: rule)

@@ -74,6 +74,32 @@ struct StaffPageTests {
         #expect((try? keys.authenticate(Substring(tokens["unasked"] ?? ""))) != nil)
     }
 
+    @Test("A run is reserved for as long as the button says, and its numbers are then offered the customer's address")
+    func reservation() async throws {
+        try #require(try await web.post("/customers", as: .carrier, ["name": "Acme", "reference": "A1"]).status < 400)
+        let run = ["consecutive": "3", "reserve": "+12122201000", "customer": "A1"]
+        #expect(try await web.post("/find", as: .carrier, run).text.contains("held for 30 days"))
+        #expect(try await page("/numbers/+12122201003").contains("Reserve for \(ReserveNumber.standardDays) days"))
+        let (first, second) = ("/numbers/+12122201000", "/numbers/+12122201001")
+        #expect(try await page(first).contains(first + "/allocate"))
+        for path in [first, second] { try #require(try await web.post(path + "/allocate", as: .carrier).status == 303) }
+        #expect(try await !page(second).contains("address-offer"))
+
+        var change = ["csv": "2122201000", "operation": "update", "field": "reachability", "run": "real"]
+        for (address, isShared) in [("sip:2122201000@pbx.example", false), ("sip:pbx.example", true)] {
+            change["value"] = address
+            try #require(try await web.post("/numbers/actions", as: .carrier, change).status < 400)
+            #expect(try await page(second).contains("address-offer") == isShared)
+        }
+        let sold = try await web.post("/find", as: .carrier, ["number": "+12122201005", "customer": "A1"]).text
+        let offer = try #require(
+            sold.firstMatch(of: /(?s)id="address-offer".*?name="csv" value="(.*?)".*?name="value" value="(.*?)"/)
+        )
+        (change["csv"], change["value"]) = (String(offer.1), String(offer.2))
+        try #require(try await web.post("/numbers/actions", as: .carrier, change).status < 400)
+        #expect(try await page("/numbers/+12122201005").contains("First to sip:pbx.example"))
+    }
+
     @Test("A carrier's sidebar has at most 18 pages, and its own page leads to the others")
     func sidebar() async throws {
         let text = try await page("/ocns/9104")

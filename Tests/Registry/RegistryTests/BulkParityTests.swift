@@ -214,6 +214,7 @@ struct BulkParityTests {
         do throws(RequestFailure) {
             switch operation {
             case .allocate: _ = try await numbers.allocate(number, to: order.ocn, changes: order.changes, request)
+            case .reserve: _ = try await numbers.reserve(number, for: order.ocn, request)
             case .release: _ = try await numbers.release(number, request)
             case .update: _ = try await numbers.update(number, changes: order.changes, request)
             case .lock: _ = try await numbers.lock(number, nil, request)
@@ -232,7 +233,7 @@ struct BulkParityTests {
 
     private func order(_ operation: Order.Operation, _ number: TelephoneNumber) throws -> Order {
         var order = Order(operation: operation, selection: .range(first: number, count: 1))
-        if operation == .allocate { order.ocn = RegistryFixture.verizon }
+        if operation.isTaking { order.ocn = RegistryFixture.verizon }
         if operation == .allocate || operation == .update {
             order.changes = try NumberChanges(["cnam": "NEW NAME"])
         }

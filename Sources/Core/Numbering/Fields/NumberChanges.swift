@@ -170,7 +170,7 @@ package struct NumberChanges: Hashable, Sendable {
         return adding(FieldEdit(customer, named: edit.text))
     }
 
-    func without(_ field: NumberField) -> NumberChanges {
+    package func without(_ field: NumberField) -> NumberChanges {
         with(edits: edits.filter { $0.field != field }, custom: custom)
     }
 

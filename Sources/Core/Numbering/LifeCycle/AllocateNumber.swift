@@ -74,6 +74,7 @@ package struct AllocateNumber: Sendable {
         record.originalOCN = facts.blockHolder ?? current?.originalOCN ?? ocn
         let stored = context.blinded(digest)
         record.allocatedBy = RequestMark(id: context.requestID, digest: stored.value, requester: context.requester)
+        if !isNew { record.customer = present?.customer }
         changes.apply(to: &record)
         if let contact {
             record.contacts.mail = SubscriberContact(address: .mail(contact), verifiedAt: provenance.time)

@@ -1,4 +1,4 @@
-/// Reserves an available number for a carrier.
+/// Reserves an available number for a carrier, and perhaps for one of its customers.
 ///
 /// A reservation ends when the number is allocated to the reserving carrier, when the number is released, or when the
 /// reservation expires. A reservation cannot be extended. Source: 47 CFR 52.15(f)(1) and 52.103(b); rule S3 of
@@ -12,6 +12,8 @@ package struct ReserveNumber: Sendable {
     /// The ID and GUSI for the reservation's record. Allocating the number later assigns a new ID and GUSI.
     package var id: Identifier
     package var gusi: Identifier
+    /// Names the customer, who gets the number unless its allocation names another.
+    package var changes: NumberChanges = .none
 
     /// The default length of a reservation, in days.
     package static let standardDays = 30
@@ -39,6 +41,7 @@ package struct ReserveNumber: Sendable {
         var digest = context.digest(of: .reserveNumber)
         digest.combine(claim.ocn?.description)
         digest.combine("\(days)")
+        if changes != .none { changes.combine(into: &digest) }
         return context.decideOnce(.reserveNumber, digest, in: current, version: version) { () throws(Refusal) in
             try refuse(
                 refusalWithoutRecord
@@ -53,6 +56,7 @@ package struct ReserveNumber: Sendable {
                 gusi: gusi
             )
             record.stateUntil = record.createdAt.adding(days: days)
+            record.customer = changes.customer(replacing: nil)
             return .write(record)
         }
     }
@@ -61,6 +65,7 @@ package struct ReserveNumber: Sendable {
     /// consensus round.
     package var refusalWithoutRecord: Refusal? {
         context.refusalWithoutRecord(of: .reserveNumber, claim: claim) ?? refusalOfDays
+            ?? changes.refusalOfCustomer(of: claim.ocn)
     }
 
     /// Returns the maximum length of a reservation of the claimed number, in days.

@@ -1,4 +1,4 @@
-/// Takes back an allocation of an order that has failed, and leaves the number as it was before.
+/// Takes back an allocation or reservation of an order that has failed, and leaves the number as it was before.
 ///
 /// The number was never handed out, so it doesn't age, and the caller needs no right to release numbers. A number that
 /// somebody has changed since is in use, and stays.
@@ -29,7 +29,9 @@ package struct UndoAllocation: Sendable {
         let digest = context.digest(of: .releaseNumber)
         return context.decideOnce(.releaseNumber, digest, permittedAs: .allocateNumber, in: current, version: version) {
             () throws(Refusal) in
-            guard let current, current.allocatedBy?.has(allocation, of: context.requester) == true else {
+            guard let current,
+                current.allocatedBy?.has(allocation, of: context.requester) ?? (current.state == .reserved)
+            else {
                 throw .notAssigned
             }
             guard let allocated = allocatedVersion(of: current),

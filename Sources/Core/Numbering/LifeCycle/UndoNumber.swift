@@ -89,6 +89,7 @@ package struct UndoNumber: Sendable {
             context.now < current.createdAt.adding(milliseconds: RequestRing.retention)
         else { return decision }
         var record: NumberRecord = current.unallocated(to: former, gusi: gusi, at: context.now)
+        if obstacle != nil { record.customer = nil }
         (record.provenance, record.requests) = (released.provenance, released.requests)
         return .write(record)
     }

@@ -72,6 +72,7 @@ extension API {
         public static let shape = Shape(Self())
         public let ocn = ForCarrier().ocn
         public let days = Member("days", .integer(1...ReserveNumber.maximumDays), default: ReserveNumber.standardDays)
+        public let customer = Member("customer", optional: .text, "The ID or reference of the customer that it is for.")
     }
 
     public struct Delegation: RequestBody {

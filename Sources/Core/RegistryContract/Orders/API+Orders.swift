@@ -6,7 +6,7 @@ extension API {
     public struct Order: RequestBody {
         @nonexhaustive(warn)
         public enum Operation: String, CaseIterable, Sendable {
-            case allocate, release, update, lock, unlock, suspend, resume, reclaim, undo
+            case allocate, release, update, lock, unlock, suspend, resume, reclaim, undo, reserve
         }
 
         public static let shape = Shape(
@@ -36,6 +36,10 @@ extension API {
         public let ocn = ForCarrier().ocn
         public let fields = Member("fields", optional: .object(NumberFields.self).validatedByHandler)
         public let locks = Locks().locks
+        public let days = Member(
+            "days", optional: .integer(1...ReserveNumber.maximumDays),
+            "How long to reserve the numbers. Defaults to 30."
+        )
         public let dryRun = Member("dryRun", .boolean, default: false, "Report the results without writing anything.")
         public let allOrNothing = Member(
             "allOrNothing", .boolean, default: false, "If any number can't be allocated, allocate none."

@@ -11,7 +11,10 @@ struct LifeCycleController: Controller {
         let api = API.v1.numbers
         return [
             route(api.release) { number, _, command in try await numbers.release(number, command) },
-            route(api.reserve) { try await numbers.reserve($0, for: $1.ocn, days: $1.days, $2) },
+            route(api.reserve) { number, body, command in
+                let changes = try NumberChanges(anywhere: body.customer.map { [NumberField.customer.name: $0] } ?? [:])
+                return try await numbers.reserve(number, for: body.ocn, days: body.days, changes: changes, command)
+            },
             route(api.reclaim) { try await numbers.reclaim($0, for: $1.ocn, $2) },
             route(api.suspend) { number, _, command in try await numbers.suspend(number, command) },
             route(api.resume) { number, _, command in try await numbers.resume(number, command) },

@@ -31,14 +31,14 @@ struct OrderController: Controller {
             plan: order.selection.plan(under: configuration.numbering()),
             call
         )
-        order.locks = body.locks
+        (order.locks, order.days) = (body.locks, body.days)
         order.isDryRun = body.dryRun
         order.isAllOrNothing = body.allOrNothing
         if body.job || !isAnsweredAtOnce(order.selection) {
             return try await submit(order, command)
         }
         guard !order.isAllOrNothing || unread.isEmpty else { throw unread[0].problem }
-        let isCounted = order.isDryRun && order.operation != .allocate
+        let isCounted = order.isDryRun && !order.operation.isTaking
         let watch = RouteWatch(isCounting: isCounted || ChangePreview.current != nil)
         let report = try await rewording(.unavailable(.noQuorum), as: Self.unavailable) {
             try await watch.observing { try await orders.place(order, command, through: configuration.orderQueue) }
@@ -229,6 +229,7 @@ extension Order.Operation {
     fileprivate init(_ operation: API.Order.Operation) {
         switch operation {
         case .allocate: self = .allocate
+        case .reserve: self = .reserve
         case .release: self = .release
         case .update: self = .update
         case .lock: self = .lock

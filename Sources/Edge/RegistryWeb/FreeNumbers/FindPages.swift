@@ -168,10 +168,12 @@ struct FindPages: Sendable {
     /// The order for the run that the page showed, for any of its matches, or else for the selected numbers.
     private func order(_ request: PageRequest) throws -> Order {
         let (form, limit) = (request.form, request.records.limits.jobSize)
-        if let first = form["runStart"].flatMap({ TelephoneNumber(e164: $0) }), let count = try Self.runLength(form) {
-            return Order(operation: .allocate, selection: .range(first: first, count: count), isAllOrNothing: true)
+        let operation: Order.Operation = form["reserve"] == nil ? .allocate : .reserve
+        let start: TelephoneNumber? = (form["runStart"] ?? form["reserve"]).flatMap { TelephoneNumber(e164: $0) }
+        if let first = start, let count = try Self.runLength(form) {
+            return Order(operation: operation, selection: .range(first: first, count: count), isAllOrNothing: true)
         }
-        if form["run"] == "dry" || form["count"] != nil {
+        if operation == .allocate, form["run"] == "dry" || form["count"] != nil {
             guard let count = form["count"].flatMap({ Int($0) }), (1...limit).contains(count) else {
                 throw Explanation.field("count", "must be 1 to \(limit)")
             }
@@ -181,7 +183,7 @@ struct FindPages: Sendable {
                 isDryRun: true
             )
         }
-        return Order(operation: .allocate, selection: .numbers(Set(try form.tickedNumbers()).sorted()))
+        return Order(operation: operation, selection: .numbers(Set(try form.tickedNumbers()).sorted()))
     }
 
     private static func spelling(_ query: FormValues) throws -> NumberSpelling {
@@ -192,7 +194,7 @@ struct FindPages: Sendable {
         )
     }
 
-    /// Allocates the selected numbers, and shows the outcome for each.
+    /// Allocates or reserves the selected numbers, and shows the outcome for each.
     private func allocate(_ request: PageRequest) async throws -> Response {
         let search = request.ofPage(with: Set(Self.filters))
         return try await request.failing(on: { try await find(search, refusal: $1) }) {
@@ -201,6 +203,9 @@ struct FindPages: Sendable {
             order.changes = try await request.allocationChanges(
                 plan: order.selection.plan(under: request.country.policy)
             )
+            if order.operation == .reserve, order.changes.without(.customer) != .none {
+                throw Explanation.field("tags", "must be empty, because a reservation saves only the customer")
+            }
             if case .matching(_, 1_001...) = order.selection { return try await orderPages.submit(order, request) }
             return try await orderPages.page(for: order, back: "/find?" + search.query.query(), request)
         }

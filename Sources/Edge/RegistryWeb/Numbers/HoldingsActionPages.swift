@@ -15,8 +15,10 @@ struct HoldingsActionPages: Sendable {
 
     private static let maximumListed = 10_000
 
-    /// The actions available for allocated numbers.
-    static let operations: [Order.Operation] = [.update, .lock, .unlock, .suspend, .resume, .release, .reclaim]
+    /// The actions available for a carrier's numbers. Only reserved ones can be allocated.
+    static let operations: [Order.Operation] = [
+        .update, .lock, .unlock, .suspend, .resume, .release, .reclaim, .allocate,
+    ]
 
     /// The names of the fields that can be set in bulk, followed by those of the edits to single tags.
     static func fields(_ request: PageRequest) -> [String] {
@@ -94,6 +96,7 @@ extension Order.Operation {
     var verb: String {
         switch self {
         case .allocate: "Allocate numbers"
+        case .reserve: "Reserve numbers"
         case .release: "Release numbers"
         case .reclaim: "Reclaim numbers"
         case .update: "Update a field"

@@ -17,7 +17,8 @@ struct NumberActionPages: Sendable {
         [
             route("allocate", .allocateNumber, "The number is yours.", allocate),
             route("reserve", .reserveNumber, "Number reserved.") { request, number in
-                try await numbers.reserve(number, for: request.ocn("ocn"), request.command())
+                let changes: NumberChanges = try await request.allocationChanges(only: [.customer], plan: nil)
+                return try await numbers.reserve(number, for: request.ocn("ocn"), changes: changes, request.command())
             },
             route("administrative", .setAdministrative, "Number marked as administrative.") { request, number in
                 try await numbers.setAdministrative(number, for: request.ocn("ocn"), request.command())

@@ -104,6 +104,7 @@ struct NumberModel {
     }
 
     private static let all: [Action] = [
+        Action(offer: .allocate, verb: "allocate", text: "Allocate number", icon: "play", question: ""),
         Action(
             offer: .suspend,
             verb: "suspend",

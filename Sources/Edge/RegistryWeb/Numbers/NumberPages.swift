@@ -56,6 +56,9 @@ struct NumberPages: Sendable {
             return request.page("number-available", title: title, model, problem: problem)
         case .held(let entry):
             model.merge(NumberModel(request: request, entry: entry, problem: problem).model) { _, new in new }
+            if entry.record.reachability.isEmpty, request.allows(.update, on: entry) {
+                model["offer"] = await request.addressOffer(for: [number], of: entry.record.customer.map { .id($0) })
+            }
             model["openReversal"] = await PortReversalModel.openRequest(for: entry.record, request)
             let boundary = request.caller?.role == .systemAdministrator ? request.caller?.enforcedBoundary : nil
             model["otherMember"] = boundary?.otherCompany(of: entry.record.ocn) ?? ""

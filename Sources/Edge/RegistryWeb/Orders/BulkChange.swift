@@ -22,7 +22,7 @@ struct BulkChange {
 
     /// Runs or previews the action, and notes what it does to each record.
     mutating func observing<Value>(_ action: () async throws -> Value) async rethrows -> Value {
-        guard let caller = request.caller, order.operation != .allocate else { return try await action() }
+        guard let caller = request.caller, !order.operation.isTaking else { return try await action() }
         let preview = ChangePreview(for: caller)
         let value = try await preview.observing(action)
         if order.isDryRun { routes = preview.routes.impact }
@@ -32,7 +32,7 @@ struct BulkChange {
 
     /// Notes what a background job would do to some of its numbers.
     mutating func read(_ selected: [TelephoneNumber]) async throws {
-        guard order.operation != .allocate, let command = try? request.command() else { return }
+        guard !order.operation.isTaking, let command = try? request.command() else { return }
         var trial = order
         (trial.selection, trial.isDryRun) = (.numbers(selected), true)
         let (orders, queue) = (request.site.orders, request.site.configuration.api.orderQueue)
@@ -72,6 +72,8 @@ struct BulkChange {
         case .undo:
             "Each number returns to what it was before the job, unless it has changed again since. \(PageCountry.pin)s, "
                 + "passwords, certificates, stopped ports and erased data don't come back."
+        case .reserve:
+            "The numbers are held for \(ReserveNumber.standardDays) days, unless you allocate or release them."
         case .suspend: "The numbers are out of service until you resume them."
         case .lock: "Locked numbers can't be ported."
         case .unlock: "Your port lock is removed. Locks set by others stay in place."
@@ -101,7 +103,7 @@ struct BulkChange {
     /// Each number's outcome, with its old and new values.
     func rows(_ results: [OrderReport.Result], isDryRun: Bool) -> [OutcomeRow] {
         let isListed =
-            PageRoute.admits(request.caller, .operation(.listHoldings)) && !(isDryRun && order.operation == .allocate)
+            PageRoute.admits(request.caller, .operation(.listHoldings)) && !(isDryRun && order.operation.isTaking)
         return results.map { result in
             var row = OrderPages.row(result, isDryRun: isDryRun, request.site)
             guard result.isDone else { return row }
@@ -146,6 +148,7 @@ extension OrderPages {
             let owner = request.caller?.carrier == nil ? "allocated" : "yours"
             model["allocated"] =
                 "\(CountWords.counted(done.count, "number")) \(done.count == 1 ? "is" : "are") \(owner)."
+            model["offer"] = await request.addressOffer(for: done, of: order.changes.customer)
         }
         if !order.isDryRun, outcomes.contains(where: \.isListed), (2...100).contains(done.runs.count) {
             model["together"] = "/numbers?paste=" + done.runs.map(\.typed).joined(separator: "\n").percentEncoded

@@ -64,9 +64,12 @@ extension PageRequest {
     }
 
     /// The fields that a form gives the numbers that it allocates.
-    func allocationChanges(plan: NumberingPlan?) async throws -> NumberChanges {
+    func allocationChanges(
+        only fields: [NumberField] = [.customer, .tags, .cnam, .type, .locationZIP],
+        plan: NumberingPlan?
+    ) async throws -> NumberChanges {
         var values: [String: String] = [:]
-        for field in [NumberField.customer, .tags, .cnam, .type, .locationZIP] { values[field.name] = form[field.name] }
+        for field in fields { values[field.name] = form[field.name] }
         return try await numberChanges(values, plan: plan)
     }
 

@@ -22,11 +22,14 @@ struct NumberReserve: AsyncParsableCommand {
     @Option(help: ArgumentHelp("The length of the reservation. Defaults to 30 days.", valueName: "days"))
     var days: Int?
 
+    @Option(help: ArgumentHelp("The customer that the number is for.", valueName: "account"))
+    var customer: String?
+
     @OptionGroup var move: MoveOptions
 
     func run() async throws {
         try await move.run(\.reserve) {
-            $0[text: \.ocn] = ocn
+            ($0[text: \.ocn], $0[text: \.customer]) = (ocn, customer)
             if let days { $0.days = days }
         }
     }

@@ -10,7 +10,7 @@ import RegistryContract
 struct OrderPlace: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "place",
-        abstract: "Allocate, update, release or reclaim numbers in bulk.",
+        abstract: "Allocate, reserve, update, release or reclaim numbers in bulk.",
         discussion: """
             An order runs in the background if it has more than 10,000 numbers or selects its numbers with a filter. \
             The command shows a background order's progress, and pressing Ctrl-C stops the progress display but not \
@@ -22,6 +22,7 @@ struct OrderPlace: AsyncParsableCommand {
             Examples:
               e164 order place allocate --range +12127360000 --count 5000 --dry-run
               e164 order place allocate --count 50000 --area-code 212 --all-or-nothing
+              e164 order place reserve --consecutive 20 --area-code 716 --set customer=BUF-2005
               e164 order place release --block 212-736-1 --yes
               e164 order place reclaim --released-by 7f0c2a31
               e164 order place suspend --state assigned --text overdue --dry-run
@@ -30,7 +31,7 @@ struct OrderPlace: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The operation: allocate, release, reclaim, update, lock, unlock, suspend or resume.")
+    @Argument(help: "The operation: allocate, reserve, release, reclaim, update, lock, unlock, suspend or resume.")
     var operation: String
 
     @Option(
@@ -67,6 +68,9 @@ struct OrderPlace: AsyncParsableCommand {
     @OptionGroup var customerChange: CustomerChangeOptions
     @OptionGroup(title: "With lock and unlock") var locks: LockOptions
 
+    @Option(help: ArgumentHelp("How long to reserve the numbers. Defaults to 30 days.", valueName: "days"))
+    var days: Int?
+
     @Flag(help: "Show what would happen without making changes.")
     var dryRun = false
 
@@ -85,8 +89,10 @@ struct OrderPlace: AsyncParsableCommand {
         guard OrderPlace.operations.contains(operation) else {
             throw ValidationError("The operation must be one of " + OrderPlace.operations.joined(separator: ", "))
         }
-        guard consecutive == nil || (operation == "allocate" && count == nil && range == nil && file == nil) else {
-            throw ValidationError("--consecutive is only for `allocate`, without --count, --range or --file.")
+        guard consecutive == nil || (isTaking && count == nil && range == nil && file == nil) else {
+            throw ValidationError(
+                "--consecutive is only for `allocate` and `reserve`, without --count, --range or --file."
+            )
         }
         if let range, count == nil, (try? NumberRange(range)) == nil {
             throw ValidationError("--range requires --count, unless it is a range such as 2125550100-0199.")
@@ -95,13 +101,13 @@ struct OrderPlace: AsyncParsableCommand {
         // Ignoring a filter would change more numbers than the user has selected.
         var unused = search.filters
         (unused[text: \.areaCode], unused[text: \.block]) = (
-            nil, range == nil || operation == "allocate" ? nil : search.block
+            nil, range == nil || isTaking ? nil : search.block
         )
-        let isSearch = operation == "allocate" && range == nil && (count ?? consecutive) != nil
+        let isSearch = isTaking && range == nil && (count ?? consecutive) != nil
         guard isSearch || unused == Model() else {
             throw ValidationError(
                 """
-                These search options apply only to `allocate` with --count or --consecutive, and without --range. \
+                These search options apply only to `allocate` and `reserve` with --count or --consecutive, and without --range. \
                 To select held numbers by their digits, use --text.
                 """
             )
@@ -109,7 +115,7 @@ struct OrderPlace: AsyncParsableCommand {
         guard file == nil || (range == nil && count == nil && !isByFilters && search.block == nil) else {
             throw ValidationError("--file can't be combined with other ways to select numbers.")
         }
-        guard !isByFilters || (operation != "allocate" && range == nil && count == nil) else {
+        guard !isByFilters || (!isTaking && range == nil && count == nil) else {
             throw ValidationError(
                 """
                 --all, --state, --type, --text, --tag, --reference and --customer select numbers that a carrier \
@@ -128,7 +134,7 @@ struct OrderPlace: AsyncParsableCommand {
     func run() async throws {
         try await client.run { client in
             let listed: [[String]]? = if let file { try await parts(ofFile: file, client) } else { nil }
-            if operation != "allocate" {
+            if !isTaking {
                 let question: String? =
                     operation == "release" ? "Release these numbers? Their holders will lose them." : nil
                 try await confirmation.review(question, isDryRun: dryRun) { try await losses(listed, client) }
@@ -146,10 +152,12 @@ struct OrderPlace: AsyncParsableCommand {
 
     private static let operations = API.Order.Operation.allCases.filter { $0 != .undo }.map(\.rawValue)
 
+    private var isTaking: Bool { operation == "allocate" || operation == "reserve" }
+
     /// Whether the numbers are selected by filtering a carrier's inventory.
     private var isByFilters: Bool {
         switch operation {
-        case "allocate": held.isGiven
+        case "allocate", "reserve": held.isGiven
         // Releasing with `--block` alone means every number in the block, so it is not a filter.
         case "release": held.isGiven || search.areaCode != nil
         default: held.isGiven || search.areaCode != nil || search.block != nil
@@ -164,6 +172,7 @@ struct OrderPlace: AsyncParsableCommand {
             $0[text: \.ocn] = isByFilters ? nil : ocn
             $0[json: \.fields] = .object(fields)
             $0[json: \.locks] = locks.json
+            if let days { $0.days = days }
             $0.dryRun = dryRun
             $0.allOrNothing = allOrNothing
             $0.job = job

@@ -93,7 +93,12 @@ extension World {
         default:
             // These states last long, so they mostly happen to numbers that the other actions leave alone.
             let number = verb == "reserve" && chance(40) ? number() : "+1212737000\(pick(Array(0...9)))"
-            try await send(Request(route, number), as: verb == "quarantine" ? administrator : staff(of: pick(carriers)))
+            let carrier = pick(carriers)
+            let body: Fields = verb == "reserve" && chance(50) ? ["customer": customer(of: carrier)] : [:]
+            try await send(
+                Request(route, number, body: body),
+                as: verb == "quarantine" ? administrator : staff(of: carrier)
+            )
         }
     }
 

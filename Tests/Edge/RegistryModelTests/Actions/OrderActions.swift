@@ -50,7 +50,8 @@ extension World {
 
     private func orderNewNumbers() async throws {
         let (isPool, count) = (chance(60), pick([1, 2, 4, 7]))
-        var body: Fields = ["operation": "allocate", "allOrNothing": chance(75), "job": chance(25)]
+        let operation = chance(80) ? "allocate" : "reserve"
+        var body: Fields = ["operation": operation, "allOrNothing": chance(75), "job": chance(25)]
         var search: Fields = isPool ? ["areaCode": "907", "startsWith": "200000"] : ["block": Self.smallBlock]
         (search["count"], search["consecutive"]) = (count, chance(25))
         if chance(70) {

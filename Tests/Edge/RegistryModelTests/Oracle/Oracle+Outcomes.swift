@@ -23,7 +23,7 @@ extension Oracle {
                 report(.leftBehind("a write by \(request.route)"), key, about: exchange.subject)
             }
         }
-        if request["operation"] == "allocate" { checkAllOrNothing(exchange, before: before) }
+        if ["allocate", "reserve"].contains(request["operation"]) { checkAllOrNothing(exchange, before: before) }
         checkRetry(exchange)
         guard request.route == "GET /v1/orders/{id}", Self.endsOfJobs.contains(reply["state"]),
             let results = reply.json?["results"]
@@ -42,7 +42,7 @@ extension Oracle {
                 $0.facts.state == before[number]?.facts.state ?? "available" ? nil : $0.facts.state
             }
         }
-        if states.contains(where: { $0 != "assigned" })
+        if states.contains(where: { $0 != (exchange.request["operation"] == "reserve" ? "reserved" : "assigned") })
             || !states.isEmpty && exchange.reply.status == 200 && exchange.reply["state"] != "done"
         {
             report(.leftBehind("numbers that are not free"), "", about: "/v1/policy")
