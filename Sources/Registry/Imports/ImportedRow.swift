@@ -93,7 +93,10 @@ final class ImportedRow: Sendable {
             progress.hasNextStep = !isDryRun && versions.count > 1
             progress.lacksCustomer = last.lacksCustomer
             guard !isContinued else { return }
-            progress.overwrite = held.map {
+            // A reserved number counts as new, unless the row takes it from the customer that it is reserved for.
+            let before: NumberRecord? =
+                held ?? sync.held(current).flatMap { [nil, last.customer].contains($0.customer) ? nil : $0 }
+            progress.overwrite = before.map {
                 ImportOverwrite(line: line, from: $0, to: last, for: sync.allocate.context.caller)
             }
         }

@@ -19,10 +19,10 @@ extension Numbers {
         return try await records.deciding(about: number) {
             let directory: OCN? = request.caller.customerDirectory(for: ocn)
             let named: NumberChanges = try await customers.naming(changes, at: directory, for: [number], request)
-            if named.customer != nil { try await records.startUsing(Self.reservingFeature) }
             let reserve: ReserveNumber = reservation(of: number, for: ocn, days: days, named, context)
             let command = Command(key: RegisterKeys.key(number), decide: reserve.decide)
             try refuse(earlyRefusal(reserve.refusalWithoutRecord, of: command))
+            if named.customer != nil { try await prepare(toReserveBy: [command]) }
             return try await run(command, countedFor: quotaHolder(number, ocn, reserve.claim.facts, context))
         }
     }
@@ -147,7 +147,15 @@ extension Numbers {
 
     // MARK: - Making commands
 
-    static let reservingFeature: String = "reservations in bulk or for a customer"
+    static let reservingFeature: String = "reservations for a customer or as a job"
+
+    /// The previous release would lose a reservation's customer. A request that is refused must not rule out a downgrade.
+    func prepare(toReserveBy commands: [Command<NumberRecord>]) async throws(RequestFailure) {
+        guard !records.featuresInUse.names.contains(Self.reservingFeature),
+            await records.dryRun(commands).contains(where: { $0.refusal == nil })
+        else { return }
+        try await records.startUsing(Self.reservingFeature)
+    }
 
     func reservation(
         of number: TelephoneNumber,

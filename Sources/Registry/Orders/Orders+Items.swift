@@ -137,8 +137,7 @@ extension Orders {
             return allocations(of: numbers, to: try holder(order, request), order.changes, rule, context)
         case .reserve:
             let (ocn, days): (OCN, Int) = (try holder(order, request), order.days ?? ReserveNumber.standardDays)
-            if !order.isDryRun { try await records.startUsing(Numbers.reservingFeature) }
-            return numbers.map { number in
+            let items: [Item] = numbers.map { number in
                 let reserve = self.numbers.reservation(of: number, for: ocn, days: days, order.changes, context)
                 let command = Command(key: RegisterKeys.key(number), decide: reserve.decide)
                 return Item(
@@ -148,6 +147,10 @@ extension Orders {
                     countedFor: self.numbers.quotaHolder(number, ocn, reserve.claim.facts, context)
                 )
             }
+            if order.changes.customer != nil, !order.isDryRun || !records.isUpgraded {
+                try await self.numbers.prepare(toReserveBy: items.map(\.command))
+            }
+            return items
         case .release:
             return numbers.map { Item(number: $0, command: self.numbers.releaseCommand($0, context: context)) }
         case .update:
@@ -240,7 +243,7 @@ extension Order {
                 rule: "can be used only to allocate or reserve numbers; use 'where' to select held numbers"
             )
         case .holdings where operation.isTaking:
-            let rule = "cannot be used to allocate numbers; use 'matching' to select available numbers"
+            let rule = "cannot be used to allocate or reserve numbers; use 'matching' to select available numbers"
             return FieldError(field: "where", value: "", rule: rule)
         case .job where operation != .undo:
             return FieldError(field: "undoes", value: "", rule: "can be used only with the operation undo")

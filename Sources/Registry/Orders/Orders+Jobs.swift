@@ -18,7 +18,7 @@ extension Orders {
             // A retry gets its job even if the customer is gone by now.
             guard await latest(key) != nil else { throw error }
         }
-        if job.changes.correctsCustomer { try await records.startUsing("jobs that correct customers") }
+        if let feature = job.feature, await latest(key) == nil { try await records.startUsing(feature) }
         let version: Version
         do throws(RequestFailure) {
             version = try await records.writeOnce(key, job.content)
@@ -45,11 +45,7 @@ extension Orders {
     /// Finds the customers that an order names, and refuses it if it has a problem that would affect every number.
     private func resolve(_ order: Order, in job: inout OrderJob) async throws(RequestFailure) {
         if case .id(let id) = try await changes(of: order, [], job.request).customer { job.newCustomer = id }
-        if order.operation == .reserve { try await records.startUsing(Numbers.reservingFeature) }
-        if case .job(let id) = job.selection {
-            job.total = try await count(undoing: id, job.caller)
-            try await records.startUsing("jobs that undo another")
-        }
+        if case .job(let id) = job.selection { job.total = try await count(undoing: id, job.caller) }
         guard case .holdings(var query) = job.selection else { return }
         try refuse(await numbers.refusalOfSearch(&query, caller: job.caller))
         if let release = query.release { try await requireEnd(of: release, job.caller) }
@@ -266,5 +262,16 @@ extension Orders {
 
     func due(_ job: OrderJob) -> Due? {
         job.step.isEnd || !mayRun(job) ? nil : Due(since: job.updatedAt, by: .owner(job.node))
+    }
+}
+
+extension OrderJob {
+    /// What the previous release would misread in this job, if anything.
+    fileprivate var feature: String? {
+        switch operation {
+        case .undo: "jobs that undo another"
+        case .reserve: Numbers.reservingFeature
+        default: changes.correctsCustomer ? "jobs that correct customers" : nil
+        }
     }
 }

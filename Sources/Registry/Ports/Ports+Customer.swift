@@ -150,7 +150,7 @@ extension Ports {
             var query = HoldingsQuery(limit: records.limits.pageSize)
             repeat {
                 let page = try await numbers.list(query, caller: reader)
-                for entry in page.items.prefix(room) { body(entry.record) }
+                for entry in page.items.prefix(room) where entry.record.state != .reserved { body(entry.record) }
                 room -= page.items.count
                 guard room >= 0 else { return false }
                 query.after = page.next

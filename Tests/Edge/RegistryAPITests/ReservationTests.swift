@@ -74,6 +74,36 @@ struct ReservationTests {
         #expect(try await held("state") == ["assigned"])
     }
 
+    @Test("An import shows that it takes a number from its customer")
+    func imported() async throws {
+        _ = try await order(
+            #""operation": "reserve", "range": {"first": "+12122201000", "count": 30}, "fields": {"customer": "P1"}"#
+        )
+        func file(_ customer: String) -> String {
+            "number,customer_name,customer_reference\n"
+                + (1_000..<1_030).map { "+1212220\($0),\(customer)\n" }.joined()
+        }
+        #expect(try await api.sync(file("Other,P2")).status == 409)
+        #expect(try await api.sync(file("Prospect,P1")).status == 200)
+    }
+
+    @Test("The customer's users neither release nor lock a reservation")
+    func users() async throws {
+        try await api.must(.post, "/v1/numbers/+12122201000/reserve", as: token, #"{"customer": "P1"}"#)
+        let user = Caller(
+            role: .customer,
+            ocn: RegistryFixture.verizon,
+            actor: "pat@p.example",
+            customer: CustomerID(customer ?? "")
+        )
+        let (registry, request) = (api.core.registry, RegistryFixture.request("user", user))
+        let refused = await refusal {
+            try await registry.numbers.release(RegistryFixture.number("+12122201000"), request)
+        }
+        #expect(refused == .state(.reserved))
+        #expect(try await registry.ports.setLocks(of: try #require(user.customer), isLocked: true, request).isEmpty)
+    }
+
     @Test("A sign-up can't take a number that the registrar has reserved")
     func signUp() async throws {
         try await api.must(.post, "/v1/numbers/+12122201000/reserve", as: token, "{}")

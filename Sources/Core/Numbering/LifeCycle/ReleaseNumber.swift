@@ -33,6 +33,8 @@ package struct ReleaseNumber: Sendable {
             if let port = current.port, port.isOpen, !context.caller.administers(port.gaining) {
                 throw .portPending(since: port.requestedAt)
             }
+            // The customer could not reserve the number again.
+            if current.state == .reserved, context.caller.role == .customer { throw .state(.reserved) }
             return move.to == .aging
                 ? resting(current)
                 : current.emptied(id: current.id, gusi: gusi, state: move.to, ocn: nil, at: current.createdAt)

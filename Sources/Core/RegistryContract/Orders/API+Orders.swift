@@ -42,7 +42,7 @@ extension API {
         )
         public let dryRun = Member("dryRun", .boolean, default: false, "Report the results without writing anything.")
         public let allOrNothing = Member(
-            "allOrNothing", .boolean, default: false, "If any number can't be allocated, allocate none."
+            "allOrNothing", .boolean, default: false, "If any number can't be allocated or reserved, take none."
         )
         public let job = Member("job", .boolean, default: false, "Run in the background even if the order is small.")
     }
@@ -58,7 +58,7 @@ extension API {
         public static let shape = Shape(Self())
         public let count = OrderRange().count
         public let consecutive = Member(
-            "consecutive", optional: .boolean, "Allocate up to 1,000 numbers in a row, all or nothing."
+            "consecutive", optional: .boolean, "Take up to 1,000 numbers in a row, all or nothing."
         )
         public let filters = SearchFilters()
     }

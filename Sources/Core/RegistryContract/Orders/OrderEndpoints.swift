@@ -37,6 +37,8 @@ public struct OrderEndpoints: EndpointGroup {
     )
 
     private static let orderScope: ScopeRule = .depends(.allocateNumber, "if the order allocates")
+        .and(.reserveNumber, "if the order reserves")
+        .and(.reclaimNumber, "if the order reclaims")
         .and(.updateNumber, "if the order updates or undoes")
         .and(.releaseNumber, "if the order releases")
         .and(.lockNumber, "if the order locks")

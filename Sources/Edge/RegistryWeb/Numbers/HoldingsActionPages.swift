@@ -15,7 +15,7 @@ struct HoldingsActionPages: Sendable {
 
     private static let maximumListed = 10_000
 
-    /// The actions available for a carrier's numbers. Only reserved ones can be allocated.
+    /// The actions available for a carrier's numbers. An allocation is for those that it has reserved.
     static let operations: [Order.Operation] = [
         .update, .lock, .unlock, .suspend, .resume, .release, .reclaim, .allocate,
     ]
@@ -66,6 +66,9 @@ struct HoldingsActionPages: Sendable {
             }
             (selection, unread) = (.numbers(list.numbers), list.unread.map(\.text))
         } else if isForAll {
+            guard !operation.isTaking else {
+                throw Explanation.field("number", "must be selected one by one or pasted, to be allocated")
+            }
             selection = .holdings(try await HoldingsPages.filters(form, request, limit: 1))
         } else {
             selection = .numbers(try form.tickedNumbers())
@@ -73,7 +76,7 @@ struct HoldingsActionPages: Sendable {
         var order = Order(operation: operation, selection: selection)
         order.isDryRun = form["run"] != "real"
         // An administrator who is looking at one carrier means no other's numbers.
-        if form["csv"] != nil { order.ocn = try request.ocn("ocn") }
+        if form["csv"] != nil || operation.isTaking { order.ocn = try request.ocn("ocn") }
         if operation == .update {
             order.changes = try await request.numberChanges(
                 [form["field"] ?? "": form["value"] ?? ""],

@@ -144,10 +144,13 @@ extension OrderPages {
                 ["name": $0.key, "count": "\($0.value.count)"] as Model
             },
         ]
-        if order.operation == .allocate, !order.isDryRun {
-            let owner = request.caller?.carrier == nil ? "allocated" : "yours"
+        if order.operation.isTaking, !order.isDryRun {
+            let owner =
+                order.operation == .reserve ? "reserved" : request.caller?.carrier == nil ? "allocated" : "yours"
             model["allocated"] =
                 "\(CountWords.counted(done.count, "number")) \(done.count == 1 ? "is" : "are") \(owner)."
+        }
+        if order.operation == .allocate, !order.isDryRun {
             model["offer"] = await request.addressOffer(for: done, of: order.changes.customer)
         }
         if !order.isDryRun, outcomes.contains(where: \.isListed), (2...100).contains(done.runs.count) {

@@ -42,7 +42,7 @@ struct OrderPlace: AsyncParsableCommand {
     @Option(help: "How many numbers to include in the order.")
     var count: Int?
 
-    @Option(help: ArgumentHelp("Like --count, but allocate consecutive numbers, all or nothing.", valueName: "count"))
+    @Option(help: ArgumentHelp("Like --count, but take consecutive numbers, all or nothing.", valueName: "count"))
     var consecutive: Int?
 
     @OptionGroup(title: "Search (with --count, without --range)") var search: SearchOptions
@@ -74,7 +74,7 @@ struct OrderPlace: AsyncParsableCommand {
     @Flag(help: "Show what would happen without making changes.")
     var dryRun = false
 
-    @Flag(help: "Allocate the numbers only if all of them can be allocated.")
+    @Flag(help: "Allocate or reserve the numbers only if all of them are available.")
     var allOrNothing = false
 
     @Flag(help: "Run the order in the background even if it is small.")
@@ -119,8 +119,8 @@ struct OrderPlace: AsyncParsableCommand {
             throw ValidationError(
                 """
                 --all, --state, --type, --text, --tag, --reference and --customer select numbers that a carrier \
-                already holds, so they can't be used with --range, --count or the `allocate` operation. \
-                Only `allocate` can combine --area-code with --count.
+                already holds, so they can't be used with --range, --count, `allocate` or `reserve`. \
+                Only those two can combine --area-code with --count, and they take a customer as --set customer=ACCOUNT.
                 """
             )
         }
