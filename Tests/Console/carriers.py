@@ -124,5 +124,5 @@ def carrier_tests(demo, person, pages):
         clerk.fill(code=code, password="the second words", again="the second words").press("Set password")
         clerk.fill(name=mail, password="the second words").press("Log in").shows("Numbers")
         row = next(r for r in manager.open("/people").all("tbody tr") if mail in r.text)
-        manager.click(row.find_element("css selector", "[action$='/disable'] button")).shows("disabled")
+        manager.click(row.find_element("css selector", "[href$='/disable']")).press("Disable user").shows("disabled")
         clerk.wait(lambda: "/login" in clerk.open("/numbers").path, "a disabled account goes on")

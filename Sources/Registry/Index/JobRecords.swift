@@ -3,16 +3,19 @@ import Paxos
 import Replication
 import Wire
 
-/// The records that a job has changed, as far as this node knows. Each has the index row `prefix digest carrier key`.
+/// The records that a job has changed, as far as this node knows. Each has the index row
+/// `prefix digest start carrier key`. The start tells apart the jobs that have one ID.
 struct JobRecords: Sendable {
     /// In ascending order, so that the last row read is a cursor.
     let digests: [UInt64]
     /// If set, only this carrier's records are listed.
     var carrier: OCN?
+    /// If set, only the job that began then is listed.
+    var start: Timestamp?
     /// All administrators choose from the same IDs, so one must not find another company's records by guessing.
     private let reader: Caller
 
-    private static let keyStart: Int = 13
+    private static let keyStart: Int = 21
     /// A client splits a list of a million numbers into this many orders.
     private static let parts: Int = 100
 
@@ -26,11 +29,13 @@ struct JobRecords: Sendable {
         (digests, self.carrier, self.reader) = ([digest], carrier, reader)
     }
 
-    static func row(_ digest: UInt64, carrier: UInt32, _ key: RegisterKey) -> [UInt8] {
+    static func row(_ mark: JobMark, carrier: UInt32, _ key: RegisterKey) -> [UInt8] {
         var row: [UInt8] = []
         row.reserveCapacity(keyStart + key.count)
         row.append(contentsOf: IndexPrefix.jobRecord.rawValue.utf8)
-        withUnsafeBytes(of: digest.bigEndian) { row.append(contentsOf: $0) }
+        withUnsafeBytes(of: (mark.digest.bigEndian, mark.start.millisecondsSinceEpoch.bigEndian)) {
+            row.append(contentsOf: $0)
+        }
         withUnsafeBytes(of: carrier.bigEndian) { row.append(contentsOf: $0) }
         key.withBytes { row.append(contentsOf: $0) }
         return row
@@ -40,7 +45,16 @@ struct JobRecords: Sendable {
         RegisterKey(checking: String(decoding: row.dropFirst(keyStart), as: UTF8.self))
     }
 
-    func includes(_ provenance: Provenance) -> Bool { provenance.job.map { digests.contains($0.digest) } ?? false }
+    /// The same records, of only the job that has this row.
+    func narrowed(to row: [UInt8]) -> JobRecords {
+        var job: JobRecords = self
+        job.start = Timestamp(millisecondsSinceEpoch: row[9..<17].bigEndianValue)
+        return job
+    }
+
+    func includes(_ provenance: Provenance) -> Bool {
+        provenance.job.map { digests.contains($0.digest) && start ?? $0.start == $0.start } ?? false
+    }
 
     func rows(of kind: RegisterKind? = nil, after last: [UInt8] = [], limit: Int, in registers: any Registers) async
         -> [[UInt8]]
@@ -51,13 +65,20 @@ struct JobRecords: Sendable {
             for digest in digests where found.count < limit {
                 let prefix: [UInt8] =
                     IndexPrefix.jobRecord.bytes + digest.bigEndianBytes
-                    + (carrier.map { $0.packed.bigEndianBytes + letter } ?? [])
+                    + (start?.millisecondsSinceEpoch.bigEndianBytes ?? [])
                 guard last.starts(with: prefix) || last.lexicographicallyPrecedes(prefix) else { continue }
                 let walk: any IndexRows = view.index(
                     prefix: prefix,
                     from: last.starts(with: prefix) ? last + [0] : prefix
                 )
                 while let row = walk.row, found.count < limit {
+                    let run: ArraySlice<UInt8> = row[..<(Self.keyStart - 4)]
+                    if let wanted = carrier.map({ Array(run) + $0.packed.bigEndianBytes + letter }),
+                        !row.starts(with: wanted)
+                    {
+                        _ = walk.advance(to: row.lexicographicallyPrecedes(wanted) ? wanted : run + [0xff])
+                        continue
+                    }
                     let holder: OCN? = OCN(packed: UInt32(row[Self.keyStart - 4..<Self.keyStart].bigEndianValue))
                     if row.dropFirst(Self.keyStart).starts(with: letter), !reader.isBarred(from: holder) {
                         found.append(row)

@@ -52,7 +52,7 @@ enum LogRow {
             }
         }
         withUnsafeBytes(of: job.digest.bigEndian) { row(carrier, author, job.start, 0, $0, body) }
-        JobRecords.row(job.digest, carrier: carrier, name).withUnsafeBytes(body)
+        JobRecords.row(job, carrier: carrier, name).withUnsafeBytes(body)
     }
 
     static func author(_ digest: UInt32) -> UInt16 { UInt16(truncatingIfNeeded: digest ^ digest >> 16) }

@@ -17,6 +17,9 @@ package struct Log: Sendable {
     let apiKeys: APIKeys
     let accounts: Accounts
 
+    /// The fields that only note a login or a use.
+    package static let counters: [String] = ["lastUsedAt", "wrongPasswords", "lockedUntil", "sessionGeneration"]
+
     /// A page can be short, or empty, although there are older changes.
     package func list(_ query: LogQuery, caller: Caller) async throws(RequestFailure) -> Page<LogEntry, String> {
         var query: LogQuery = query
@@ -55,8 +58,8 @@ package struct Log: Sendable {
         case .account(let mail): entry.name = records.tables.account(mail)?.record.name.unlessSealed
         case .block, .areaCode, .carrier: break
         }
-        let counters: [String] = ["lastUsedAt", "wrongPasswords", "lockedUntil", "sessionGeneration"]
-        return change.changes.allSatisfy { counters.contains($0.field) } && change.erasure.ordered.isEmpty ? nil : entry
+        return change.changes.allSatisfy { Self.counters.contains($0.field) } && change.erasure.ordered.isEmpty
+            ? nil : entry
     }
 
     func history(of subject: LogEntry.Subject, _ window: HistoryWindow, _ caller: Caller)

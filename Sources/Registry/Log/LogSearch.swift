@@ -28,6 +28,7 @@ struct LogSearch {
 
     init(_ query: LogQuery, in log: Log, for reader: Caller) async throws(RequestFailure) {
         (self.log, self.query, self.reader) = (log, query, reader)
+        guard query.since <= query.until else { throw .invalid("until", rule: "must not be before the start") }
         if let author = query.author { actors = try actors(named: author) }
         if let text = query.job {
             guard let id = RequestID(text) else { throw .invalid("job", value: text, rule: "must be the ID of a job") }
@@ -35,6 +36,9 @@ struct LogSearch {
                 text.hasPrefix(Self.jobPrefix) && text.count == 20 ? UInt64(text.suffix(16), radix: 16) : nil
             job = digest.map { JobRecords(digest: $0, carrier: nil, reader: reader) } ?? JobRecords(id, of: reader)
             job?.carrier = query.ocn
+            guard await job?.rows(limit: 1, in: log.records.registers).isEmpty == false else {
+                throw .invalid("job", value: text, rule: "must be the whole ID of a job that has changed a record")
+            }
         }
         // A cursor would tell that a hidden record exists.
         if let record = query.record {
@@ -71,7 +75,11 @@ struct LogSearch {
         do {
             return try await log.numbers.customers.id(of: name, at: reader.carrier, for: reader.readingCustomers)
         } catch {
-            throw .rejected(.field(error))
+            throw .invalid(
+                "customer",
+                value: error.value,
+                rule: "must be the ID, account number or name of one customer"
+            )
         }
     }
 
@@ -100,8 +108,9 @@ struct LogSearch {
         if let job {
             let rows: [[UInt8]] = await job.rows(after: cursor ?? [], limit: count + 1, in: records.registers)
             var found: [Found] = []
-            for key in rows.prefix(count).compactMap(JobRecords.key) {
-                found += await versions(of: key, after: start, count: 8, in: job)
+            for row in rows.prefix(count) {
+                guard let key = JobRecords.key(of: row) else { continue }
+                found += await versions(of: key, after: start, count: 8, in: job.narrowed(to: row))
             }
             return (await entries(found), rows.count > count ? rows[count - 1] : nil)
         }
@@ -131,15 +140,16 @@ struct LogSearch {
     }
 
     private func entry(forAllOf mark: JobMark, at carrier: OCN?) async -> LogEntry? {
-        let job = JobRecords(digest: mark.digest, carrier: carrier, reader: reader)
+        var job = JobRecords(digest: mark.digest, carrier: carrier, reader: reader)
+        job.start = mark.start
         // A number says more about an import than a customer. Without a carrier, finding one could take a long walk.
         var rows: [[UInt8]] = carrier == nil ? [] : await job.rows(of: .number, limit: 8, in: records.registers)
         rows += await job.rows(limit: 8, in: records.registers)
         for key in rows.compactMap(JobRecords.key) {
             let found: [Found] = await versions(of: key, after: LogPosition(.latest), count: 8, in: job)
             guard var entry = await entries(found.suffix(1)).first, let named = entry.job else { continue }
-            let all = JobRecords(digest: mark.digest, carrier: query.ocn, reader: reader)
-            var total: ListTotal = await all.count(upTo: Self.countedRecords, in: records.registers)
+            job.carrier = query.ocn
+            var total: ListTotal = await job.count(upTo: Self.countedRecords, in: records.registers)
             if let done = named.summary?.done, !total.isExact, done > total.count { total = ListTotal(count: done) }
             if total.count > 1 || found.count > 1 {
                 entry.job = .init(id: named.id, summary: named.summary, total: total)

@@ -33,6 +33,8 @@ public struct JobSummary: Equatable, Sendable {
     package var node: UInt16?
     /// How many numbers an import released.
     package var released = 0
+    /// How many customers an import or an undo added, changed or removed.
+    package var customers: Int = 0
     /// The lines and reasons of an import's first rejected rows, without their values.
     package var reasons: [String] = []
     /// A hash of the `Caller.principal` whose list has the job.
@@ -61,7 +63,8 @@ public struct JobSummary: Equatable, Sendable {
 
     /// Whether the job has ended with changes that its owner can undo.
     package var isUndoable: Bool {
-        (importState?.isEnd ?? step.isEnd) && !isDryRun && done > 0 && importKind ?? .numbers == .numbers && !isForeign
+        (importState?.isEnd ?? step.isEnd) && !isDryRun && done + customers > 0 && importKind ?? .numbers == .numbers
+            && !isForeign
     }
 
     var isEndedPreview: Bool { isDryRun && step.isEnd }
@@ -75,6 +78,7 @@ public struct JobSummary: Equatable, Sendable {
             lines.add("import", importState.rawValue, node.map { "\($0)" } ?? "", file ?? "")
         }
         if released > 0 { lines.add("released", "\(released)") }
+        if customers > 0 { lines.add("customers", "\(customers)") }
         if !reasons.isEmpty { lines.add("reasons", reasons) }
         if let company { lines.add("sealed", company, "\(position)", "\(isDryRun)") }
         lines.add("fields", fields)
@@ -98,7 +102,7 @@ extension JobSummary {
         (carrier, isForeign) = (job.isForeign ? job.caller.ocn : nil, job.isForeign)
         fields = job.changes.texts.map(\.name)
         (step, isBackground, isDryRun) = (job.step, true, job.isDryRun)
-        (total, position) = (job.total, job.position)
+        (total, position, customers) = (job.total, job.position, job.customers.done)
         (done, rejected) = (job.isDryRun ? job.counts.possible : job.counts.done, job.counts.rejected)
     }
 
@@ -125,6 +129,7 @@ extension JobSummary {
             importState = position < total ? .interrupted : .done
         }
         released = lines["released"]?.first.flatMap { Int($0) } ?? 0
+        customers = lines["customers"]?.first.flatMap { Int($0) } ?? 0
         reasons = lines["reasons"] ?? []
         fields = lines["fields"] ?? []
         if let sealed = lines["sealed"], sealed.count >= 3 {

@@ -24,7 +24,8 @@ extension Orders {
         guard total.count == 0, await job.rows(of: .customer, limit: 1, in: records.registers).isEmpty else {
             return total.count
         }
-        let rule: String = "is not the ID of a job of yours that changed numbers or customers; check the list of jobs"
+        let rule: String =
+            "must be the whole ID of a job of yours that changed numbers or customers; check the list of jobs"
         throw .invalid("undoes", value: id.text, rule: rule)
     }
 

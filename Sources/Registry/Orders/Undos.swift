@@ -87,9 +87,8 @@ struct Undos {
             undo.obstacle =
                 records.refusalOfPrivateData(of: record.ocn)
                 ?? .notYet("number", "had values that this node can't read")
-        } else if former?.customer.map(removed.contains) == true {
-            undo.obstacle = .notYet("customer", "has been removed since, so the number was left alone")
         }
+        undo.isCustomerRemoved = former?.customer.map(removed.contains) == true
         return Command(key: RegisterKeys.key(record.number), decide: undo.decide).refusing { current, next in
             // A lock would stop the port.
             guard let port = current?.port, port.isOpen, next.port?.isOpen != true else { return nil }
@@ -109,7 +108,7 @@ struct Undos {
             guard !entry.record.isRemoved, former != nil || records.tables.accounts.ownUsers(of: id).isEmpty else {
                 return .success(false)
             }
-            guard !isTrial else { return .success(true) }
+            guard !isTrial else { return .success(former != nil ? true : await !keepsNumbers(id)) }
             var request: RegistryRequest = request
             request.expectedVersion = entry.version
             return await Answer.of { [request] in
@@ -124,11 +123,22 @@ struct Undos {
         return try answers.count { try $0.refusal == nil && $0.get() }
     }
 
+    /// Whether one of a customer's first numbers has changed since the job, so that it will stay with the customer.
+    private func keepsNumbers(_ id: CustomerID) async -> Bool {
+        let rows: [[UInt8]] = await records.registers.scan(index: RegistryIndex.numbers(of: id, digits: "")).first(
+            1_000
+        )
+        let held: [Versioned<NumberRecord>?] = await records.local(
+            rows.compactMap(RegistryIndex.read).map { RegisterKeys.key($0.number) }
+        )
+        return held.contains { $0.map { $0.record.customer == id && !job.includes($0.record.provenance) } ?? false }
+    }
+
     // MARK: - Reading histories
 
     private static let changedSince: Refusal = .notYet(
         "number",
-        "has changed again since the job, so it was left alone"
+        "has changed again since the job, perhaps by an earlier undo, so it was left alone"
     )
 
     private func pasts<Record: StoredRecord>(of keys: [RegisterKey]) async throws -> [Past<Record>] {

@@ -59,7 +59,7 @@ extension Records {
     /// Returns the name of a person or API key, if it belongs to the reader's carrier or the reader oversees it.
     package func name(ofActor actor: String, for reader: Caller) -> String? {
         guard let author = author(named: actor),
-            reader.role.isForAllCarriers ? !reader.isBarred(from: author) : reader.isCarrier(author.ocn)
+            reader.role == .systemAdministrator ? !reader.isBarred(from: author) : reader.isCarrier(author.ocn)
         else { return nil }
         let key: String? = author.keyID.flatMap { tables.apiKey($0)?.record.name }
         return (key ?? author.account.flatMap { tables.account($0)?.record.name })?.unlessSealed

@@ -65,10 +65,27 @@ struct LogTests {
         #expect(try await records(as: api.core.telnyxToken) == [Self.number(20)])
         #expect(try await records(as: api.core.administratorToken).count == 11)
         #expect(try await api.must(.get, "/v1/log?format=csv", as: token).text.contains("cnam: OLD -> NEW"))
-        for typo in ["author=nobody", "record=nonsense", "customer=none", "cursor=xyz"] {
+        for typo in [
+            "author=nobody", "record=nonsense", "customer=none", "cursor=xyz", "job=typo",
+            "until=2026-01-01&since=2026-01-02",
+        ] {
             let reply = try await api.ask(.get, "/v1/log?" + typo, as: token)
             #expect(reply["field"]?.string == String(typo.prefix { $0 != "=" }), "\(reply.text)")
         }
+    }
+
+    @Test("A job that reuses a colleague's ID is still shown as its own author's")
+    func sharedID() async throws {
+        let key = try await api.must(.post, "/v1/api-keys", as: token, #"{"name": "Billing sync"}"#)["token"]?.string
+        for (first, count, author) in [(0, 20, token), (20, 2, key)] {
+            api.core.clock.advance(seconds: 1)
+            let body = #"{"operation": "allocate", "range": {"first": "\#(Self.number(first))", "count": \#(count)}}"#
+            try #require(try await api.ask(.post, "/v1/orders", as: author, body, key: "nightly").status == 200)
+        }
+        let jobs = try await log().prefix(2)
+        #expect(jobs.map { $0["change"]?["actorName"]?.string == "Billing sync" } == [true, false])
+        #expect(jobs.map { $0["record"]?.string } == [Self.number(20), Self.number(0)])
+        #expect(try await records("&job=nightly").count == 22)
     }
 
     @Test("A job is one entry that opens, and a larger one costs a page no more")
@@ -94,7 +111,7 @@ struct LogTests {
         )
         #expect(entries[0]["jobKind"]?.string == "import")
         #expect(try await records("&job=small") == (0..<10).flatMap { [Self.number($0), Self.number($0)] })
-        #expect(try await records("&job=small", as: api.core.telnyxToken).isEmpty)
+        #expect(try await api.ask(.get, "/v1/log?job=small", as: api.core.telnyxToken)["field"] == "job")
     }
 
     @Test("A customer's log has its former numbers until they left it, and nothing that was erased")

@@ -110,6 +110,25 @@ struct UndoTests {
         #expect(try await state() == before)
     }
 
+    @Test("An import that only renames a customer says how to undo it")
+    func renamed() async throws {
+        try await api.sync(Self.file(2))
+        try await api.sync(Self.file(2).replacing("Firm 0", with: "Renamed"), key: "file")
+        await api.core.registry.runDueWork()
+        let listed = try await api.items("/v1/orders").first { $0["id"]?.string == "file" }
+        #expect(listed?["undo"]?["undoes"]?.string == "file")
+    }
+
+    @Test("A preview doesn't promise to remove a customer that keeps a number")
+    func keptCustomer() async throws {
+        try await api.sync(Self.file(2), key: "file")
+        try await bulk("lock", 0..<1)
+        for more in [#", "dryRun": true"#, ""] {
+            let counts = try await undo("file", more)["customers"]
+            #expect(counts?["done"]?.integer == 1 && counts?["left"]?.integer == 1)
+        }
+    }
+
     @Test("A number that has changed, left or been erased since is left alone and listed")
     func changedSince() async throws {
         try await bulk("allocate", 0..<4, #"{"cnam": "BEFORE"}"#)

@@ -8,6 +8,7 @@ struct ConfirmationTests {
     /// Last words of commands that only read.
     private static let reading: Set<String> = [
         "show", "list", "history", "status", "check", "test", "follow", "find", "route", "lookup", "export", "queue",
+        "log",
     ]
 
     /// Commands that only read, add, restore, or answer a request, and tools that work on data of their own.

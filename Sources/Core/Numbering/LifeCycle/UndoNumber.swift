@@ -10,6 +10,8 @@ package struct UndoNumber: Sendable {
     private let gusi: Identifier
     /// Why the number's fields can't be restored, if they differ.
     package var obstacle: Refusal?
+    /// Whether the customer of `former` has been removed since.
+    package var isCustomerRemoved: Bool = false
 
     package init(context: CommandContext, former: NumberRecord?, aging: AgingPolicy, gusi: Identifier) {
         (self.context, self.former, self.aging, self.gusi) = (context, former, aging, gusi)
@@ -23,7 +25,8 @@ package struct UndoNumber: Sendable {
             former.state == current.state || ![.aging, .available].contains(former.state)
         else {
             // The job was an undo that gave the number back, and only an allocation can take it again.
-            return former?.state.isBilled == true ? .refuse(.notAssigned) : giveBack(current, version)
+            guard former?.state.isBilled == true else { return giveBack(current, version) }
+            return .refuse(.invalid("number", "", "was given up by that undo, so allocate or import it again"))
         }
         guard former.ocn == current.ocn else { return .refuse(.notHolder) }
         var record: NumberRecord = current
@@ -71,6 +74,9 @@ package struct UndoNumber: Sendable {
         let decision = context.decide(.updateNumber, digest: digest, current: current, version: version) {
             (held, _) throws(Refusal) in
             try refuse(obstacle)
+            if isCustomerRemoved {
+                throw .invalid("customer", "", "has been removed since, so the number was left alone")
+            }
             var record: NumberRecord = held
             try record.changeOwner(to: former.customer, gusi: gusi, at: context.now)
             return record.withValues(of: former)
@@ -89,7 +95,7 @@ package struct UndoNumber: Sendable {
             context.now < current.createdAt.adding(milliseconds: RequestRing.retention)
         else { return decision }
         var record: NumberRecord = current.unallocated(to: former, gusi: gusi, at: context.now)
-        if obstacle != nil { record.customer = nil }
+        if isCustomerRemoved { record.customer = nil }
         (record.provenance, record.requests) = (released.provenance, released.requests)
         return .write(record)
     }

@@ -55,7 +55,9 @@ extension Model<API.OrderJob> {
             $0[text: \.state] = job.step.rawValue
             $0.isCancelled = job.isCancelled
             $0.problem = job.problem
-            $0.undo = job.isForeign || counts.done == 0 ? nil : .init(kind: job.operation.rawValue, job.requestID)
+            $0.undo =
+                job.isForeign || counts.done + (job.isDryRun ? 0 : job.customers.done) == 0
+                ? nil : .init(kind: job.operation.rawValue, job.requestID)
             if job.customers.done + job.customers.left > 0 {
                 $0.customers = .init { ($0.done, $0.left) = (job.customers.done, job.customers.left) }
             }

@@ -110,6 +110,7 @@ package struct ImportOutcome: Sendable {
     /// Copies the counts to a job's record, which has no values from the file.
     func count(in job: inout JobSummary) {
         (job.position, job.done, job.released) = (rows, report.changed, released)
+        job.customers = newCustomers + changedCustomers
         job.rejected = rejected + unknown + unavailable
         job.reasons = report.problems.prefix(JobSummary.reasonLimit).map { "Line \($0.line): \($0.kind)" }
     }

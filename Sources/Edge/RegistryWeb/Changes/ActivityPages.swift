@@ -31,8 +31,12 @@ struct ActivityPages: Sendable {
         )
         (query.ocn, query.cursor) = (try request.ocn("ocn"), values["cursor"])
         query.record = try values["record"].map { try LogEntry.Subject(typed: $0, request.site.configuration.api) }
-        query.since = try values.read("from", rule) { Timestamp(typed: $0, day: .beginning) } ?? .epoch
-        query.until = try values.read("through", rule) { Timestamp(typed: $0, day: .end) } ?? .latest
+        // The days are those that the page shows.
+        let zone: CivilZone = request.site.pageZone
+        query.since = try values.read("from", rule) { Timestamp(typed: $0 + " 00:00", in: zone) } ?? .epoch
+        query.until =
+            try values.read("through", rule) { Timestamp(typed: $0 + " 23:59:59", in: zone)?.adding(milliseconds: 999) }
+            ?? .latest
         // Read a page before streaming a file, while a refusal can still be shown as a page.
         let first: Page<LogEntry, String> = try await log.list(query, caller: caller)
         guard values["format"] != nil else { return await page(first, request) }

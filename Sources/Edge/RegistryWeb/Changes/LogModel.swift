@@ -1,3 +1,4 @@
+import Algorithms
 import Formats
 import Numbering
 import Registry
@@ -42,9 +43,15 @@ struct LogModel {
         }
     }
 
+    /// A customer's name is stored in two fields.
+    private var fields: [TableChange] {
+        entry.change.changes.filter { !(HistoryModel.internals + Log.counters).contains($0.field) }
+            .uniqued { [FieldWords.label($0.field), $0.old, $0.new] }
+    }
+
     private var changes: [Model] {
         guard case .number = entry.subject else {
-            return HistoryModel.rows(entry.change.changes.filter { $0.field != "id" }, request.site)
+            return HistoryModel.rows(fields, request.site)
         }
         return HistoryModel.rows(ofNumber: entry.change.changes, LossWords(request: request), request.site)
     }
@@ -59,6 +66,9 @@ struct LogModel {
             "undo": job.summary.flatMap { canUndo && $0.isUndoable ? OrderPages.undoPath($0.id) : nil } ?? "",
         ]
     }
+
+    /// The job that made this change, with its author and time.
+    var origin: Model { event.merging(job(undoing: false) ?? [:]) { $1 } }
 
     var row: Model {
         var row: Model = event
@@ -81,10 +91,9 @@ struct LogModel {
         let end: [String] = [entry.job?.id ?? "", entry.job?.summary?.file ?? ""]
         if let total = entry.job?.total { return [start + [jobTitle, total.words("record"), "", "", ""] + end] }
         let words = LossWords(request: request)
-        let fields: [[String]] = entry.change.changes.filter { !HistoryModel.internals.contains($0.field) }.map {
-            change in
+        let cells: [[String]] = fields.map { change in
             [FieldWords.label(change.field)] + [change.old, change.new].map { words.shown($0 ?? "", in: change.field) }
         }
-        return (fields.isEmpty ? [["", "", ""]] : fields).map { start + [headline, link.text] + $0 + end }
+        return (cells.isEmpty ? [["", "", ""]] : cells).map { start + [headline, link.text] + $0 + end }
     }
 }

@@ -7,6 +7,10 @@ extension PageRequest {
         guard let caller, caller.carrier != nil, let customer, !numbers.isEmpty,
             let addresses = await site.numbers.sharedAddresses(of: customer, caller: caller)
         else { return nil }
-        return ["addresses": addresses, "list": numbers.runs.map(\.typed).joined(separator: "\n")]
+        return [
+            "addresses": addresses,
+            "shown": LossWords(request: self).shown(addresses, in: NumberField.reachability.name),
+            "list": numbers.runs.map(\.typed).joined(separator: "\n"),
+        ]
     }
 }

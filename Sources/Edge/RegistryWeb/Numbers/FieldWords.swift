@@ -32,7 +32,8 @@ enum FieldWords {
             return "\(row.1 == "Mail" ? "Email" : row.1) of contact \(index + 1)"
         }
         let last = name.split(separator: ".").last.map(String.init) ?? name
-        return byName[last]?.label ?? last.capitalizedFirst
+        return byName[last]?.label
+            ?? last.replacing(/([a-z])([A-Z][a-z])/) { "\($0.1) \($0.2.lowercased())" }.capitalizedFirst
     }
 
     static func help(_ name: String) -> String {

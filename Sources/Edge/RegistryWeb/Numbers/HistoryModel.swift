@@ -35,7 +35,12 @@ enum HistoryModel {
         let hasTypes = PageCountry.current.plan.has(.americanTerms)
         return changes.filter { hasTypes || $0.field != "companyType" }.map { change -> Model in
             let texts = [change.old, change.new].map {
-                change.field == "routingNumber" ? shown($0, of: .routingNumber, site) : shown($0)
+                shown(
+                    $0,
+                    of: change.field == "routingNumber"
+                        ? .routingNumber : change.field.hasSuffix("At") ? .createdAt : nil,
+                    site
+                )
             }
             return [
                 "field": change.field, "label": FieldWords.label(change.field), "old": texts[0],
@@ -102,7 +107,6 @@ enum HistoryModel {
     private static func shown(_ text: String?, of field: NumberField?, _ site: Site) -> String {
         switch field {
         case .stateUntil, .createdAt: site.replacingTimestamps(in: text ?? "", site.pageZone)
-        case .portedFrom, .originalOCN: text.flatMap { OCN($0) }.map(site.carrier) ?? ""
         case .routingNumber:
             text.flatMap { TelephoneNumber(e164: $0) }.map(PageCountry.current.written(lrn:)) ?? shown(text)
         default: shown(text)

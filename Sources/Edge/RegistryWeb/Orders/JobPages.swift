@@ -50,7 +50,8 @@ struct JobPages: Sendable {
         let path: String =
             job.importKind != nil
             ? ImportPages.path(job.id)
-            : job.isBackground ? "/orders/" + job.id.text.percentEncoded : ActivityPages.path(job: job.id.text)
+            : job.isBackground
+                ? "/orders/" + job.id.text.percentEncoded : job.done == 0 ? "" : ActivityPages.path(job: job.id.text)
         return [
             "name": title(job), "path": path, "file": job.file ?? "",
             "status": status(job), "class": isUnfinished ? "tag-warn" : isDone ? "tag-ok" : "",
@@ -82,7 +83,10 @@ struct JobPages: Sendable {
         if job.remaining ?? 0 > 0 {
             return "\(ProgressText.grouped(job.position)) of \(total) rows processed, \(done) changed"
         }
-        return job.step == .listing ? "" : "\(done) of \(total) " + (job.isDryRun ? "would change" : "changed")
+        let customers: String =
+            job.done == 0 && job.customers > 0 ? ", and " + CountWords.counted(job.customers, "customer") : ""
+        return job.step == .listing
+            ? "" : "\(done) of \(total) " + (job.isDryRun ? "would change" : "changed") + customers
     }
 }
 

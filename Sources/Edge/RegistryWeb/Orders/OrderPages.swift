@@ -9,6 +9,7 @@ import RegistryHTTP
 /// Runs the bulk orders of other pages, and shows their progress at `/orders/{id}`.
 struct OrderPages: Sendable {
     let orders: Orders
+    let log: Log
 
     static let shownResults = 200
 
@@ -67,7 +68,7 @@ struct OrderPages: Sendable {
             ("done", job.counts.done), ("will change", job.counts.possible), ("rejected", job.counts.rejected),
             ("released", job.counts.released), ("outcome unknown", job.counts.unknown),
             (
-                isTrial ? "customers to restore, or remove if unused" : "customers restored or removed",
+                isTrial ? "customers to restore or remove" : "customers restored or removed",
                 job.customers.done
             ),
             ("customers left alone", job.customers.left),
@@ -88,6 +89,12 @@ struct OrderPages: Sendable {
             "label": change.label(job.counts.possible),
         ]
         model["problem"] = job.problem
+        if let id = job.carriedOut.undone {
+            var query = LogQuery(limit: 1)
+            query.job = id.text
+            let entry: LogEntry? = try? await log.list(query, caller: request.person()).items.first
+            model["undoes"] = entry.map { LogModel($0, request).origin }
+        }
         if JobSummary(job).isUndoable { model["undo"] = Self.undoPath(job.requestID) }
         model["shortfall"] = ReclaimWarning(partlyRestored: job.partlyRestored)?.text
         let national = request.site.configuration.national

@@ -109,7 +109,8 @@ struct PageResponder: HTTPResponder {
                 .forbidden,
                 "forbidden",
                 "You don't have permission to view this page.",
-                detail: "You are logged in as \(request.caller?.role.label ?? "nobody").",
+                detail: request.caller?.isReadOnly == true
+                    ? "Your login is read-only." : "You are logged in as \(request.caller?.role.label ?? "nobody").",
                 advice: "Log in with another account, or contact your administrator."
             )
         }

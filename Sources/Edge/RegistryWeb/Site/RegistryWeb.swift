@@ -33,7 +33,7 @@ public enum RegistryWeb {
         )
         let profile = ProfilePages(sessions: registry.sessions, accounts: registry.accounts)
         let company = CompanyLogInPages(sessions: registry.sessions)
-        let orders = OrderPages(orders: registry.orders)
+        let orders = OrderPages(orders: registry.orders, log: registry.log)
         let port = PortPage(numbers: registry.numbers, portOrders: registry.portOrders, queue: registry.portQueue)
         let search = SiteSearch(
             freeNumbers: registry.freeNumbers,

@@ -14,7 +14,7 @@ struct LogCommand: AsyncParsableCommand {
 
             Examples:
               e164 log --author joe@carrier-a.example --since 2026-01-05
-              e164 log --job 7f0c2a31 --format csv
+              e164 log --job billing-2026-01 --format csv
             """
     )
 
@@ -38,10 +38,10 @@ struct LogCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Filter by carrier.", valueName: "ocn"))
     var ocn: String?
 
-    @Option(help: ArgumentHelp("The earliest time or day.", valueName: "time"))
+    @Option(help: ArgumentHelp("The earliest time, or day in UTC.", valueName: "time"))
     var since: String?
 
-    @Option(help: ArgumentHelp("The latest time or day.", valueName: "time"))
+    @Option(help: ArgumentHelp("The latest time, or day in UTC.", valueName: "time"))
     var until: String?
 
     @OptionGroup var list: PagedListOptions

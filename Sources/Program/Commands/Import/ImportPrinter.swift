@@ -22,6 +22,7 @@ struct ImportPrinter {
 
     private var rejected: Int { report.rejected + report.unknown + report.unavailable }
     var hasLosses: Bool { rejected + totals.released + (report.routes?.impact.lost ?? 0) > 0 }
+    var hasChanges: Bool { report.changed + totals.newCustomers + totals.changedCustomers > 0 }
     var warnings: [String] { (report.warnings ?? []).map(TextTable.printable) }
     var notes: [String] {
         let readings = (isDryRun ? report.readings ?? [] : []).map { "Line \($0.line): \($0.written) is \($0.result)" }

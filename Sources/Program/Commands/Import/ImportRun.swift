@@ -158,7 +158,7 @@ struct ImportRun: Sendable {
             if !options.quiet || printer.hasLosses || job.state != .done {
                 printer.print()
                 for line in printer.advice(on: query, rejects: options.rejects, absent: absent) { Terminal.say(line) }
-                if query.kind == .numbers, !job.isDryRun, job.changed > 0 { OrderUndo.explain(job.id) }
+                if query.kind == .numbers, !job.isDryRun, printer.hasChanges { OrderUndo.explain(job.id) }
                 let rate = Int(Double(job.position) / max(elapsed.seconds, 0.001))
                 Terminal.say("Took \(elapsed.plainText), \(ProgressText.grouped(rate)) rows/s.")
                 if job.isDryRun { Terminal.say("Dry run: nothing was written.") }

@@ -14,8 +14,8 @@ struct OrderUndo: AsyncParsableCommand {
             come back. A number that the job allocated over ten minutes ago is released, and ages.
 
             Examples:
-              e164 order undo 7f0c2a31 --dry-run
-              e164 order undo 7f0c2a31
+              e164 order undo billing-2026-01 --dry-run
+              e164 order undo billing-2026-01
             """
     )
 
