@@ -1,3 +1,4 @@
+import Algorithms
 import Numbering
 import Wire
 
@@ -51,13 +52,14 @@ public final class PortQueue: Sendable {
         if let search { entries += await named(by: search, in: scope) }
         var (seen, names) = (Set<PortEntry.Subject>(), [CustomerID: String]())
         var matching: [PortEntry] = []
+        // Reading the customers of thousands of ended ports would be most of a page's time.
+        let needsNames: Bool = search != nil || query.sort == .customer
         for stored in entries where seen.insert(stored.subject).inserted && query.admits(stored, of: ocn) {
             // Remove what the caller may not see before searching, so that a search cannot reveal it either.
-            let entry: PortEntry = visible(stored, to: caller, &names)
+            let entry: PortEntry = needsNames ? visible(stored, to: caller, &names) : stored
             if search?.matches(entry) ?? true { matching.append(entry) }
         }
-        let shown = order(of: matching, query, ocn).dropFirst(max(0, query.offset)).prefix(max(0, query.limit))
-            .map { matching[$0] }
+        let shown: [PortEntry] = page(of: matching, query, ocn).map { visible(matching[$0], to: caller, &names) }
         return PortQueuePage(
             entries: withVerdicts ? await checked(shown, for: caller) : shown,
             total: matching.count,
@@ -119,8 +121,8 @@ public final class PortQueue: Sendable {
         }
     }
 
-    /// Returns the entries' indices in the query's order. Ties are ordered by their position.
-    private func order(of entries: [PortEntry], _ query: PortQueueQuery, _ ocn: OCN?) -> [Int] {
+    /// Returns the indices of the query's page, in its order. Ties are ordered by their position.
+    private func page(of entries: [PortEntry], _ query: PortQueueQuery, _ ocn: OCN?) -> ArraySlice<Int> {
         typealias Key = (text: String, value: UInt64, position: PortQueuePosition)
         var companies: [OCN: String] = [:]
         let keys = entries.map { entry -> Key in
@@ -139,8 +141,10 @@ public final class PortQueue: Sendable {
             }
             return key
         }
-        let ascending = keys.indices.sorted { keys[$0] < keys[$1] }
-        return query.isDescending ? ascending.reversed() : ascending
+        let skipped: Int = min(max(0, query.offset), keys.count)
+        return keys.indices.min(count: skipped + min(max(0, query.limit), keys.count)) {
+            query.isDescending ? keys[$1] < keys[$0] : keys[$0] < keys[$1]
+        }.dropFirst(skipped)
     }
 
     // MARK: - Changing

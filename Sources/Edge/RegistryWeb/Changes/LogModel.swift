@@ -46,6 +46,10 @@ struct LogModel {
     /// A customer's name is stored in two fields.
     private var fields: [TableChange] {
         entry.change.changes.filter { !(HistoryModel.internals + Log.counters).contains($0.field) }
+            .map { change in
+                guard case .customer = entry.subject, change.field == "reference" else { return change }
+                return TableChange(field: "accountNumber", old: change.old, new: change.new)
+            }
             .uniqued { [FieldWords.label($0.field), $0.old, $0.new] }
     }
 
