@@ -53,19 +53,23 @@ struct FollowedImport: Sendable {
     }
 
     /// Stops the job, or deletes a preview's file. The node does the latter by itself later, so a failure is ignored.
-    func discard() async { _ = try? await Self.ask(client.v1.imports.cancel.request(model.id), at: node, client) }
+    @discardableResult
+    func discard() async -> Bool {
+        (try? await Self.ask(client.v1.imports.cancel.request(model.id), at: node, client)) != nil
+    }
 
     /// Shows progress until the job ends. Returns `false` if the node is lost. Canceling the task stops the job.
     mutating func follow(isQuiet: Bool, stopsJob: Bool = true) async throws -> Bool {
         let noun: String = model.kind?.noun ?? "rows"
         var (bar, misses) = (ProgressBar(noun: noun + (model.isDryRun ? " checked" : ""), isQuiet: isQuiet), 0)
         defer { bar.end() }
+        var mayStop: Bool = stopsJob
         while model.state?.isEnd == false {
             let asked: ContinuousClock.Instant = .now
-            // A task of its own can still ask after Ctrl-C.
-            let answer = await Task { [self, isStopping = Task.isCancelled && stopsJob] in
-                if isStopping { await discard() }
-                return try await Self.ask(client.v1.imports.show.request(model.id) { $0.wait = 1 }, at: node, client)
+            // A task of its own can still ask after Ctrl-C. A second request to stop could delete the ended job's report.
+            if Task.isCancelled, mayStop { mayStop = await !Task { [self] in await discard() }.value }
+            let answer = await Task { [self] in
+                try await Self.ask(client.v1.imports.show.request(model.id) { $0.wait = 1 }, at: node, client)
             }.result
             switch answer {
             case .success(let job): (model, misses) = (job, 0)
