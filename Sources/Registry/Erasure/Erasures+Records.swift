@@ -103,8 +103,7 @@ extension Erasures {
         guard !rules.isEmpty, !records.isDryRun else { return PlannedErasure(report: report, base: current) }
         // Preparing can take a second, so doing it in every attempt would never let a busy record be erased.
         if !isPrepared, record is NumberRecord || record is PortRecord {
-            isPrepared = true
-            await noticeSources.prepareErasure(
+            isPrepared = await noticeSources.prepareErasure(
                 of: key,
                 current,
                 writtenAt: lastEvent(of: record, chosen.plan),

@@ -22,9 +22,13 @@ final class NoticeSources: Sendable {
     let isSending = Atomic(false)
 
     /// Call this method before erasing a record whose latest version is `current`, written at `time`.
-    func prepareErasure(of key: RegisterKey, _ current: Version, writtenAt time: Timestamp, _ records: Records) async {
+    ///
+    /// Returns `false` if that was too long ago to matter. The caller must then ask again for any later version.
+    func prepareErasure(of key: RegisterKey, _ current: Version, writtenAt time: Timestamp, _ records: Records) async
+        -> Bool
+    {
         let (now, until) = (records.now, time.adding(milliseconds: Self.period))
-        guard now < until else { return }
+        guard now < until else { return false }
         let first = current.number - min(current.number, Self.depth) + 1
         let versions = await records.registers.history(key, first...current.number)
         forget(at: now)
@@ -42,10 +46,10 @@ final class NoticeSources: Sendable {
                 try? await Task.sleep(for: .milliseconds(Self.period - age))
                 self?.kept.withLock { if $0[key]?.until == until { $0[key] = nil } }
             }
-            return
+            return true
         }
-        guard age < Self.headStart else { return }
-        try? await Task.sleep(for: .milliseconds(Self.headStart - age))
+        if age < Self.headStart { try? await Task.sleep(for: .milliseconds(Self.headStart - age)) }
+        return true
     }
 
     /// Returns a version's content from before an erasure, if it is still kept.

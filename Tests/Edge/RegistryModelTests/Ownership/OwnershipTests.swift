@@ -16,6 +16,7 @@ struct OwnershipTests {
     /// The shortest form of each walk that has ever failed. A seed leads elsewhere when an operation is added.
     private static let pastFailures = [
         "port customer subscriber contact erasure",
+        "subscriber routedRequest@lagging erasure@with:wait:44",
         "failedPort@dies1 contact@with:wait:15",
         "merger@hurried buyout@lagging",
         "order@dies3 merger",
