@@ -48,7 +48,9 @@ struct Undos {
             var command = Command<NumberRecord>(key: RegisterKeys.key(number)) { _, _ in .refuse(Self.changedSince) }
             switch past {
             case .undone: break
-            case .refused(let refusal): command = Command(key: command.key) { _, _ in .refuse(refusal) }
+            case .refused(let refusal):
+                commands.append(Command(key: command.key) { _, _ in .refuse(refusal) })
+                continue
             case .changed(let entry, let former):
                 let lrn: TelephoneNumber? =
                     former?.routingNumber == entry.record.routingNumber ? nil : former?.routingNumber
@@ -156,7 +158,15 @@ struct Undos {
         Record
     > {
         let context: CommandContext = records.context(request)
-        if current.record.requests.entry(for: request.id, of: context.requester) != nil { return .undone }
+        if let used = current.record.requests.entry(for: request.id, of: context.requester) {
+            // The client may have given this ID to another request, which restored nothing.
+            var author: Provenance? = current.record.provenance
+            if used.version < current.version {
+                author = await records.registers.history(key, used.version...used.version).first
+                    .flatMap { Record(content: $0.content) }?.provenance
+            }
+            return author?.job == request.job ? .undone : .refused(.requestIDReused(used.operation))
+        }
         var (number, record, isFound): (UInt64, Record, Bool) = (current.version, current.record, false)
         var former: Record?
         while number > 0 {

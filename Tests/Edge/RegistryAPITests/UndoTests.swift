@@ -110,6 +110,17 @@ struct UndoTests {
         #expect(try await state() == before)
     }
 
+    @Test("An undo with the ID of an earlier change doesn't report that number as restored")
+    func reusedID() async throws {
+        try await bulk("allocate", 0..<2)
+        try await bulk("lock", 0..<1, key: "used")
+        api.core.clock.advance(seconds: 1)
+        try await bulk("suspend", 0..<2, key: "job")
+        let results = try await undo("job", key: "used")["results"]?.elements ?? []
+        #expect(results.map { $0["outcome"]?.string } == ["rejected", "done"])
+        #expect(try await [field("state", 0), field("state", 1)] == ["suspended", "assigned"])
+    }
+
     @Test("An import that only renames a customer says how to undo it")
     func renamed() async throws {
         try await api.sync(Self.file(2))
