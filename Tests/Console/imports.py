@@ -70,6 +70,16 @@ def import_tests(demo, pages):
         page.open("/import").find("input[type=file]").send_keys(str(path))
         page.press("Preview changes").shows("2,005 unchanged").shows("An earlier file with these headings was mapped")
 
+    @test("The page of an import that was still running shows the results once it ends")
+    def _():
+        page = pages["carrier"].open("/import")
+        page.fill(csv="number\n2125568298").press("Preview changes").shows("Preview of changes")
+        # No file is slow on every machine, so the page is put back into the state in which a slow one leaves it.
+        page.driver.execute_script("""document.querySelector("main").innerHTML =
+            '<section id="progress" data-reload><div class="card-head">Preview: running</div></section>'; followReload()""")
+        page.shows("Preview of changes")
+        assert not (found := complaints(page.driver)), found
+
     @test("A file in another encoding is not guessed: its line is named, and it is read in the chosen encoding")
     def _():
         page = pages["carrier"].open("/import")

@@ -418,11 +418,12 @@ const followReload = () => {
     const page = new DOMParser().parseFromString(await response.text(), "text/html");
     const fresh = page.getElementById(part.id);
     if (!fresh) return;
+    // The finished page may lack the parts that show progress.
+    if (fresh.dataset.reload !== part.dataset.reload) { clearInterval(timer); return location.reload(); }
     if (fresh.dataset.progress) part.dataset.progress = fresh.dataset.progress;
     const progress = part.querySelector("progress"), next = fresh.querySelector("progress");
     if (progress && next) { progress.value = next.value; progress.max = next.max; }
     for (const name of [".card-head", ".counts"]) part.querySelector(name)?.replaceChildren(...fresh.querySelector(name).childNodes);
-    if (fresh.dataset.reload !== part.dataset.reload) { clearInterval(timer); location.reload(); }
   }, Number(part.dataset.reload) || 700);
 };
 
