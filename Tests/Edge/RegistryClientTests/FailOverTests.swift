@@ -97,6 +97,34 @@ struct FailOverTests {
         #expect(nodes.map(\.asked.count).reduce(0, +) == 1)
     }
 
+    private func useCode(_ client: RegistryClient) async throws(ClientError) {
+        _ = try await client.v1.accounts.reset("jane@a.example") {
+            $0[text: \.code] = "7777-7777"
+            $0[text: \.password] = "tangerine viaduct 4417"
+        }
+    }
+
+    @Test("A code isn't shown to a second node while the first is still hashing")
+    func slowHash() async throws {
+        let slow = FakeNode { _, _ in .init(body: #"{"detail":"The password was set."}"#, delay: .seconds(3)) }
+        let second = FakeNode { _, _ in .problem(403, "wrong-code") }
+        try await FakeNode.run([slow, second]) { addresses in
+            try await withClient(addresses, change: { $0.attemptTimeout = .seconds(2) }) { try await useCode($0) }
+        }
+        #expect(slow.asked.count == 1 && second.asked.isEmpty)
+    }
+
+    @Test("A code isn't called wrong if a lost attempt may have used it")
+    func codeAfterUnknown() async throws {
+        let node = FakeNode { _, count in count < 2 ? .problem(503, "unknown-outcome") : .problem(403, "wrong-code") }
+        try await FakeNode.run([node]) { addresses in
+            try await withClient(addresses) { client in
+                let error = await #expect(throws: ClientError.self) { try await useCode(client) }
+                #expect(error?.problem == nil && error?.description.contains("may have used the code") == true)
+            }
+        }
+    }
+
     @Test("Only a bulk request keeps waiting for an overloaded node", arguments: [true, false])
     func overloaded(isBulk: Bool) async throws {
         let node = FakeNode { _, count in count < 6 ? .problem(503, "overloaded") : .init() }

@@ -38,21 +38,23 @@ public struct AccountEndpoints: EndpointGroup {
     )
     public let invite = Endpoint<String, API.Nothing, API.IssuedCode>(
         .post, "/v1/accounts/{mail}/invite", "Send a code for setting a password",
-        [.takesVersion, .returnsSecret], statuses: [201], problems: ProblemSets.code, scope: accountScope
+        [.takesVersion, .returnsSecret, .hashesSecret], statuses: [201], problems: ProblemSets.code,
+        scope: accountScope
     )
     public let reset = Endpoint<String, API.PasswordReset, API.Told>(
         .post, "/v1/accounts/{mail}/reset", "Request a password reset code, or use one to set a password",
+        .hashesSecret,
         access: .ignored, statuses: [200, 202], problems: ProblemSets.code + ProblemSets.open + [.forbidden]
     )
     public let inviteSubscriber = Endpoint<String, API.Nothing, API.IssuedCode>(
         .post, "/v1/numbers/{number}/invite", "Send the subscriber a code for setting a password",
-        [.takesVersion, .returnsSecret], statuses: [201],
+        [.takesVersion, .returnsSecret, .hashesSecret], statuses: [201],
         problems: ProblemSets.code + [.number, .notAssigned, .notHolder, .state, .portPending],
         scope: .needs(.inviteSubscriber)
     )
     public let resetSubscriber = Endpoint<String, API.SubscriberReset, API.Told>(
         .post, "/v1/numbers/{number}/reset",
-        "Request a subscriber's password reset code, or use it to set a new password",
+        "Request a subscriber's password reset code, or use it to set a new password", .hashesSecret,
         access: .ignored, statuses: [200, 202], problems: ProblemSets.code + ProblemSets.open + [.number, .forbidden]
     )
 

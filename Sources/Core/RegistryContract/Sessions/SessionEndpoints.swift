@@ -1,6 +1,7 @@
 public struct SessionEndpoints: EndpointGroup {
     public let logIn = Endpoint<Void, API.LogIn, API.OpenedSession>(
-        .post, "/v1/session", "Log in (the token is returned only once)", access: .ignored, statuses: [201],
+        .post, "/v1/session", "Log in (the token is returned only once)", .hashesSecret, access: .ignored,
+        statuses: [201],
         problems: ProblemSets.open + [
             .wrongCredentials, .passkeyNeeded, .identityProviderNeeded, .lockedOut, .rateLimited, .disabled, .number,
         ]
@@ -12,8 +13,8 @@ public struct SessionEndpoints: EndpointGroup {
         .delete, "/v1/session", "Log out", statuses: [204], scope: .sessionOnly
     )
     public let changePassword = Endpoint<Void, API.PasswordChange, API.Told>(
-        .post, "/v1/session/password", "Change your password", problems: [.wrongCredentials, .lockedOut, .rateLimited],
-        scope: .sessionOnly
+        .post, "/v1/session/password", "Change your password", .hashesSecret,
+        problems: [.wrongCredentials, .lockedOut, .rateLimited], scope: .sessionOnly
     )
     public let list = Endpoint<Void, API.PageQuery, API.Page<API.Session>>(
         .get, "/v1/sessions", "List your active sessions", scope: .sessionOnly

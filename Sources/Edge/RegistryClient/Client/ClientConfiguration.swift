@@ -9,7 +9,7 @@ public struct ClientConfiguration: Sendable {
     /// A PEM file of CA certificates to trust in addition to the system's, such as the cluster's own CA.
     public var authorityFile: String?
     /// The time limit for one request, including all retries. A bulk request gets at least two minutes, and up to
-    /// twenty while the nodes are only busy.
+    /// twenty while the nodes are only busy. One that checks or creates a password or code gets at least 35 seconds.
     public var timeout: Duration = .seconds(15)
     /// The time limit for one attempt when there are other nodes to try. A node decides or gives up within 5 seconds.
     public var attemptTimeout: Duration = .seconds(6)

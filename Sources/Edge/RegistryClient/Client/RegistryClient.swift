@@ -77,6 +77,9 @@ public final class RegistryClient: Sendable {
                 switch Verdict(attempt, isWrite: request.requestID != nil) {
                 case .done(let response): return response
                 case .refused(let problem):
+                    if problem.code == ProblemCode.wrongCode.rawValue, let unknownCause, let id = request.requestID {
+                        throw .unknownOutcome(id, cause: "\(unknownCause), and that attempt may have used the code")
+                    }
                     throw .refused(problem.namingOlderRelease(at: configuration.nodes[node], for: request))
                 case .tryNext(let reason, let problem): failures[node] = (reason, problem)
                 case .unknown(let reason):

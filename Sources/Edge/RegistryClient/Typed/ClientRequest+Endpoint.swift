@@ -29,6 +29,9 @@ extension ClientRequest {
         if isBulk {
             timeout = max(configuration.timeout, RegistryClient.bulkTimeout)
             attemptTimeout = RegistryClient.bulkAttemptTimeout
+        } else if endpoint.traits.contains(.hashesSecret) {
+            timeout = max(configuration.timeout, RegistryClient.hashingTimeout)
+            attemptTimeout = RegistryClient.hashingTimeout
         }
     }
 }

@@ -73,7 +73,7 @@ extension DemoLoader {
         } catch {
             // An earlier attempt may have used the code even though its response timed out. In that case the password
             // is already set.
-            guard error.problem?.code == "wrong-code" else { throw error }
+            guard case .unknownOutcome = error else { throw error }
             try await checkPassword(password, of: name)
         }
     }
