@@ -25,7 +25,7 @@ struct NodeMetrics: Sendable {
             // Read files on the thread pool so that no request is blocked.
             let (free, stored, resident, lastBackup) =
                 (try? await NIOThreadPool.singleton.runIfActive { [self] in
-                    (DiskSpace.freeBytes(at: data), storeBytes, residentBytes, backups?.scheduled.last)
+                    (DiskSpace.freeBytes(at: data), Directory.size(of: data), residentBytes, backups?.scheduled.last)
                 }) ?? (nil, nil, nil, nil)
             let gauges: [(name: String, help: String, value: UInt64?)] = [
                 (
@@ -97,12 +97,6 @@ struct NodeMetrics: Sendable {
         get async {
             guard let post else { return nil }
             return UInt64(await post.messages.count { $0.state == "failed" })
-        }
-    }
-
-    private var storeBytes: UInt64? {
-        (try? FileManager.default.subpathsOfDirectory(atPath: data))?.reduce(0) { sum, file in
-            sum + (Directory.size(ofEntry: data + "/" + file) ?? 0)
         }
     }
 

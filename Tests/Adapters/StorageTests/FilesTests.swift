@@ -1,3 +1,4 @@
+import Foundation
 import Storage
 import Synchronization
 import Testing
@@ -13,6 +14,17 @@ struct FilesTests {
         try DurableFile.write("two", to: path)
         #expect(try DurableFile.read(path) == "two")
         #expect(try TemporaryDirectory.files(in: directory.path, suffix: "") == [path])
+    }
+
+    @Test("A directory's size includes its subdirectories, also if it is reached by a symbolic link")
+    func size() throws {
+        let directory = try TemporaryDirectory()
+        let (data, link) = (directory.path + "/data", directory.path + "/link")
+        try FileManager.default.createDirectory(atPath: data + "/inner", withIntermediateDirectories: true)
+        try FileManager.default.createSymbolicLink(atPath: link, withDestinationPath: data)
+        try TemporaryDirectory.write([1, 2], to: data + "/a")
+        try TemporaryDirectory.write([3, 4, 5], to: data + "/inner/b")
+        #expect([data, link, data + "/absent"].map(Directory.size(of:)) == [5, 5, nil])
     }
 
     @Test("A failed write reports the file and the reason")

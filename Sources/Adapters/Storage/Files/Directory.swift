@@ -10,6 +10,17 @@ package enum Directory {
         return lstat(path, &status) == 0 ? UInt64(status.st_size) : nil
     }
 
+    /// The size of all files in a directory and below. Foundation's `subpathsOfDirectory` takes twenty times as long, and
+    /// finds nothing if `path` is a symbolic link.
+    package static func size(of path: String) -> UInt64? {
+        (try? FileManager.default.contentsOfDirectory(atPath: path))?.reduce(0) { sum, name in
+            var status = stat()
+            guard lstat(path + "/" + name, &status) == 0 else { return sum }
+            return sum
+                + (status.st_mode & S_IFMT == S_IFDIR ? size(of: path + "/" + name) ?? 0 : UInt64(status.st_size))
+        }
+    }
+
     /// Syncs a directory, so that a file that was created or renamed in it survives a crash (safety rule 25).
     package static func sync(_ path: String) throws(StoreError) {
         let directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
