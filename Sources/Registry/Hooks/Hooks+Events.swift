@@ -91,12 +91,12 @@ extension Hooks {
             }
             // Building a webhook event requires the record's previous version. If this node lacks the previous version,
             // let a node that has that version send the event. With sealing, this may be the only node that sends.
-            var history = await records.registers.history(register.key, version - 1...version - 1)
-            for _ in 0..<Self.historyRetries where history.isEmpty && records.tables.companies.keys != nil {
+            var earlier: Version? = await records.registers.version(version - 1, of: register.key)
+            for _ in 0..<Self.historyRetries where earlier == nil && records.tables.companies.keys != nil {
                 guard records.status.isQuorumReachable else { return nil }
-                history = await records.registers.history(register.key, version - 1...version - 1)
+                earlier = await records.registers.version(version - 1, of: register.key)
             }
-            guard let former = history.first.flatMap({ Record(content: $0.content) }) else { break }
+            guard let former = earlier.flatMap({ Record(content: $0.content) }) else { break }
             found.append((version, record, former))
             (record, version) = (former, version - 1)
         }

@@ -49,7 +49,7 @@ final class ImportedRow: Sendable {
             exported = nil
             return
         }
-        exported = await records.registers.history(RegisterKeys.key(row.number), version...version).first.flatMap {
+        exported = await records.registers.version(version, of: RegisterKeys.key(row.number)).flatMap {
             NumberRecord(content: $0.content)
         }
     }

@@ -17,4 +17,6 @@ extension Registers {
     package func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version] {
         await fetchHistory(key, numbers).versions
     }
+
+    func version(_ number: UInt64, of key: RegisterKey) async -> Version? { await history(key, number...number).first }
 }

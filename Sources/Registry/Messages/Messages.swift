@@ -86,7 +86,7 @@ public final class Messages: Sendable {
         if found?.number != version {
             // A version that is not yet known locally to be chosen may be chosen later or may never be chosen.
             guard isPatient || found?.number ?? 0 > version else { return nil }
-            found = await records.registers.history(key, version...version).first { $0.number == version }
+            found = await records.registers.version(version, of: key)
         }
         return found.flatMap { Record(content: noticeSources.content(of: key, version: version) ?? $0.content) }
     }

@@ -50,7 +50,7 @@ extension Numbers {
 
     /// Returns the version in which the caller lost a number, without its values, which are the next carrier's business.
     func portOut(_ key: RegisterKey, version number: UInt64, for caller: Caller) async -> HistoryEntry? {
-        guard let version = await records.registers.history(key, number...number).first,
+        guard let version = await records.registers.version(number, of: key),
             let record = NumberRecord(content: version.content), let losing = record.losingCarrier,
             records.mayReadHistory(of: .init(ocn: losing), caller)
         else { return nil }

@@ -38,7 +38,7 @@ extension Numbers {
             throw .rejected(.notAssigned)
         }
         // The version exists, but no reachable node has it.
-        guard let version = await records.registers.history(key, wanted...wanted).first else {
+        guard let version = await records.registers.version(wanted, of: key) else {
             throw .unavailable(.noQuorum)
         }
         guard let record = NumberRecord(content: version.content) else { throw .unreadable }

@@ -101,8 +101,8 @@ extension Orders {
             guard let entry = trial[index].value else { continue }
             var undo = undos[index]
             if !entry.isReplay, let version = undo.allocatedVersion(of: entry.record), version > 1 {
-                let earlier = await records.registers.history(RegisterKeys.key(number), version - 1...version - 1)
-                undo.former = earlier.first.flatMap { NumberRecord(content: $0.content) }
+                let earlier = await records.registers.version(version - 1, of: RegisterKeys.key(number))
+                undo.former = earlier.flatMap { NumberRecord(content: $0.content) }
                 // The missing version may be a reservation.
                 guard undo.former != nil else { continue }
             }

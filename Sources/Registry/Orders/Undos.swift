@@ -160,12 +160,14 @@ struct Undos {
         let context: CommandContext = records.context(request)
         if let used = current.record.requests.entry(for: request.id, of: context.requester) {
             // The client may have given this ID to another request, which restored nothing.
-            var author: Provenance? = current.record.provenance
+            var author: Provenance = current.record.provenance
             if used.version < current.version {
-                author = await records.registers.history(key, used.version...used.version).first
-                    .flatMap { Record(content: $0.content) }?.provenance
+                guard let own = await records.registers.version(used.version, of: key) else {
+                    return try missingVersion(of: key, before: current.version)
+                }
+                author = try Versioned<Record>(own).record.provenance
             }
-            return author?.job == request.job ? .undone : .refused(.requestIDReused(used.operation))
+            return author.job == request.job ? .undone : .refused(.requestIDReused(used.operation))
         }
         var (number, record, isFound): (UInt64, Record, Bool) = (current.version, current.record, false)
         var former: Record?
@@ -187,13 +189,17 @@ struct Undos {
             number -= min(number, max(author.trailingAttempts, 1))
             guard number > 0 else { break }
             let source: Records = records.source(ofValuesFor: (record as? NumberRecord)?.ocn ?? request.caller.carrier)
-            guard let earlier = await source.registers.history(key, number...number).first else {
-                guard records.has(key, version: current.version) else { throw RequestFailure.unavailable(.noQuorum) }
-                return .refused(.notYet("number", "has an earlier version that no reachable node has; try again later"))
+            guard let earlier = await source.registers.version(number, of: key) else {
+                return try missingVersion(of: key, before: current.version)
             }
             record = try Versioned<Record>(earlier).record
             former = former ?? (isFound ? record : nil)
         }
         return isFound ? .changed(current, former: former) : .refused(Self.changedSince)
+    }
+
+    private func missingVersion<Record>(of key: RegisterKey, before current: UInt64) throws -> Past<Record> {
+        guard records.has(key, version: current) else { throw RequestFailure.unavailable(.noQuorum) }
+        return .refused(.notYet("number", "has an earlier version that no reachable node has; try again later"))
     }
 }

@@ -20,7 +20,7 @@ extension Records {
             case .repeated(_, let first?) = command.decide(Record(content: present.content), present.number)
         else { return nil }
         return try replay(
-            of: first == present.number ? present : await registers.history(command.key, first...first).first
+            of: first == present.number ? present : await registers.version(first, of: command.key)
         )
     }
 
@@ -35,7 +35,7 @@ extension Records {
         guard entry.isReplay, !entry.record.isReadable(by: caller) else { return entry.visible(to: caller) }
         // The record's ID comes from the request that created it, which is thus known for longer than the record lists it.
         let first = entry.record.requests.entry(for: request.id, of: Requester(caller))?.version ?? 1
-        return try replay(of: await registers.history(key, first...first).first).visible(to: caller)
+        return try replay(of: await registers.version(first, of: key)).visible(to: caller)
     }
 
     private func replay<Record: StoredRecord>(of version: Version?) throws(RequestFailure) -> Versioned<Record> {
