@@ -127,7 +127,7 @@ package final class RegisterAudit: ClusterAudit {
         var report = AuditReport()
         var suspicions: [Suspicion] = []
         var after: RegisterKey?
-        while isPresent(pass) {
+        while isPresent(pass), isAsked || !peers.isEmpty {
             // Reading the damaged part would stop the node, which can still vote until it is replaced.
             guard driver.store.damage == nil else {
                 peers = []
