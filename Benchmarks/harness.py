@@ -372,13 +372,17 @@ class E164(Cluster):
     def run(self, connections, batch, seconds, reads=0, known=0):
         return self.send("allocate.lua", self.api[0], connections, batch, seconds, reads, known, self.key)
 
-    def has_backlog(self) -> bool:
-        """Whether any node has yet to read part of a peer's log or to write part of its index, or is compacting."""
+    def metrics(self):
+        """Yields each node's metrics."""
         for url in self.api:
             request = urllib.request.Request(url + "/metrics", headers={"Authorization": f"Bearer {self.key}"})
             with urllib.request.urlopen(request, timeout=30) as answer:
-                if re.search(rb"(?m)^e164_(index_backlog_changes|peer_lag_entries)\S* [1-9]", answer.read()):
-                    return True
+                yield answer.read().decode()
+
+    def has_backlog(self) -> bool:
+        """Whether any node has yet to read part of a peer's log or to write part of its index, or is compacting."""
+        if any(re.search(r"(?m)^e164_(index_backlog_changes|peer_lag_entries)\S* [1-9]", text) for text in self.metrics()):
+            return True
         return any(is_compacting(process.pid) for process in self.processes)
 
     def workloads(self, seconds):
