@@ -62,7 +62,7 @@ class Visitor:
 
     def log_in(self, role: str, ocn: str | None) -> "Visitor":
         """Creates an account, and returns its session."""
-        mail, password = f"{role.lower()}@bench.example", "words for a benchmark"
+        mail, password = f"{role}{ocn or ''}@bench.example".lower(), "words for a benchmark"
         self.send("POST", "/v1/accounts", {"mail": mail, "name": "Bench", "role": role} | ({"ocn": ocn} if ocn else {}))
         code = self.call("POST", f"/v1/accounts/{mail}/invite")["code"]
         self.send("POST", f"/v1/accounts/{mail}/reset", {"code": code, "password": password})
@@ -107,11 +107,12 @@ def reads(visitor: Visitor, more: list[str]) -> Iterator[tuple[str, Cost]]:
         yield path, visitor.cost_of_reading(path)
 
 
-def writes(carrier: Visitor) -> Iterator[tuple[str, Cost]]:
+def writes(carrier: Visitor, rival: Visitor) -> Iterator[tuple[str, Cost]]:
     """The life of a number and of a customer."""
-    found = carrier.call("GET", f"/v1/available?areaCode=403&limit={2 * TURNS}")["items"]
+    found = carrier.call("GET", f"/v1/available?areaCode=403&limit={3 * TURNS}")["items"]
     numbers = [f"/v1/numbers/{item['number']}" for item in found]
     customers: list[str] = []
+    pins: list[str] = []
 
     def add(turn: int) -> None:
         customers.append("/v1/customers/" + carrier.call("POST", "/v1/customers", {"name": f"Bench {turn}"})["id"])
@@ -123,6 +124,8 @@ def writes(carrier: Visitor) -> Iterator[tuple[str, Cost]]:
         "update": lambda turn: carrier.send("PATCH", numbers[turn], {"cnam": "JOHN DOE"}),
         "release": lambda turn: carrier.send("POST", numbers[turn] + "/release", {}),
         "hand over": lambda turn: carrier.send("POST", numbers[TURNS + turn] + "/port/hand-over", {"ocn": OTHER}),
+        "issue a PIN": lambda turn: pins.append(carrier.call("POST", numbers[2 * TURNS + turn] + "/pin", {})["pin"]),
+        "port with a PIN": lambda turn: rival.send("POST", numbers[2 * TURNS + turn] + "/port", {"ocn": OTHER, "pin": pins[turn]}),
         "add a customer": add,
         "remove a customer": lambda turn: carrier.send("DELETE", customers[turn]),
         # These come last, because a small node then purges its files.
@@ -138,7 +141,7 @@ def measure(url: str, pid: int, key: str) -> dict[str, Cost]:
     carrier, administrator = program.log_in("ocnManager", LARGE), program.log_in("systemAdministrator", None)
     costs = {f"{path} (carrier)": cost for path, cost in reads(carrier, CARRIER_PAGES)}
     costs |= {f"{path} (administrator)": cost for path, cost in reads(administrator, ["/v1/legal-holds"])}
-    return costs | dict(writes(carrier))
+    return costs | dict(writes(carrier, program.log_in("ocnManager", OTHER)))
 
 
 def lookup_p99(url: str, key: str, seconds: float, beside: str | None = None) -> float:
