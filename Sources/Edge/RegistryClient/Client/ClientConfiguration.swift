@@ -12,6 +12,7 @@ public struct ClientConfiguration: Sendable {
     /// twenty while the nodes are only busy. One that checks or creates a password or code gets at least 35 seconds.
     public var timeout: Duration = .seconds(15)
     /// The time limit for one attempt when there are other nodes to try. A node decides or gives up within 5 seconds.
+    /// Bulk requests, and those that check or create a password or code, get longer.
     public var attemptTimeout: Duration = .seconds(6)
     public var connectTimeout: Duration = .seconds(2)
     /// The maximum number of passes through the node list when every node reports that it is unavailable. This limit

@@ -31,7 +31,7 @@ extension ClientRequest {
             attemptTimeout = RegistryClient.bulkAttemptTimeout
         } else if endpoint.traits.contains(.hashesSecret) {
             timeout = max(configuration.timeout, RegistryClient.hashingTimeout)
-            attemptTimeout = RegistryClient.hashingTimeout
+            attemptTimeout = max(configuration.attemptTimeout, RegistryClient.hashingTimeout)
         }
     }
 }

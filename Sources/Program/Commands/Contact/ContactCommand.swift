@@ -106,7 +106,13 @@ struct ContactVerify: AsyncParsableCommand {
 
     func run() async throws {
         try await client.run { client in
-            ContactCommand.show(try await client.v1.contacts.verify(number) { $0.code = code }, output)
+            do {
+                ContactCommand.show(try await client.v1.contacts.verify(number) { $0.code = code }, output)
+            } catch ClientError.unknownOutcome(_, let cause) {
+                throw ExitStatus.unknown.error(
+                    "The outcome is unknown (\(cause)). Check with: e164 contact show \(number)"
+                )
+            }
         }
     }
 }

@@ -51,7 +51,12 @@ package struct ClientOptions: ParsableArguments, Sendable {
     @Option(help: ArgumentHelp("Additional CA certificates to trust, such as the cluster's ca.pem.", valueName: "file"))
     var ca: String?
 
-    @Option(help: ArgumentHelp("How many seconds to keep retrying a request before giving up.", valueName: "seconds"))
+    @Option(
+        help: ArgumentHelp(
+            "How many seconds to keep retrying a request before giving up. Bulk work, passwords and codes get longer.",
+            valueName: "seconds"
+        )
+    )
     var timeout = 15.0
 
     static let defaultNode = "http://127.0.0.1:8441"
