@@ -17,6 +17,7 @@ struct OwnershipTests {
     private static let pastFailures = [
         "port customer subscriber contact erasure",
         "subscriber routedRequest@lagging erasure@with:wait:44",
+        "sealed: customer routedOrder retention@hurried",
         "failedPort@dies1 contact@with:wait:15",
         "merger@hurried buyout@lagging",
         "order@dies3 merger",

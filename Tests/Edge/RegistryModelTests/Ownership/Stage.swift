@@ -77,7 +77,11 @@ actor Stage {
         guard delay > 0 || ledger.writeCount > writeCount else { return (situation, false) }
         // A real erasure waits until the notices before it are queued, and a real node keeps its memory between steps.
         if !settles, ledger.erasureCount > erasures {
-            await sendNotices(of: node(home), besides: situation.seenNoticeRows)
+            // These notices then count as seen by all, and only a company's own node can address some of them.
+            let (seen, companies) = (situation.seenNoticeRows, Cast.carriers.compactMap { cast.members[$0]?.node })
+            for id in [home] + companies.filter({ $0 != home && !supervisor.isDead($0) }) {
+                await sendNotices(of: node(id), besides: seen)
+            }
         }
         situation.earlierStore = before
         situation.isSettled = false
