@@ -24,7 +24,7 @@ struct FilesTests {
         try FileManager.default.createSymbolicLink(atPath: link, withDestinationPath: data)
         try TemporaryDirectory.write([1, 2], to: data + "/a")
         try TemporaryDirectory.write([3, 4, 5], to: data + "/inner/b")
-        #expect([data, link, data + "/absent"].map(Directory.size(of:)) == [5, 5, nil])
+        #expect([data, link, data + "/absent"].map(Directory.size(ofTree:)) == [5, 5, nil])
     }
 
     @Test("A failed write reports the file and the reason")

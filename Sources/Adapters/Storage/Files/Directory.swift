@@ -12,12 +12,12 @@ package enum Directory {
 
     /// The size of all files in a directory and below. Foundation's `subpathsOfDirectory` takes twenty times as long, and
     /// finds nothing if `path` is a symbolic link.
-    package static func size(of path: String) -> UInt64? {
-        (try? FileManager.default.contentsOfDirectory(atPath: path))?.reduce(0) { sum, name in
+    package static func size(ofTree path: String) -> UInt64? {
+        try? names(in: path).reduce(0) { sum, name in
             var status = stat()
             guard lstat(path + "/" + name, &status) == 0 else { return sum }
             return sum
-                + (status.st_mode & S_IFMT == S_IFDIR ? size(of: path + "/" + name) ?? 0 : UInt64(status.st_size))
+                + (status.st_mode & S_IFMT == S_IFDIR ? size(ofTree: path + "/" + name) ?? 0 : UInt64(status.st_size))
         }
     }
 
