@@ -114,6 +114,16 @@ struct FailOverTests {
         #expect(slow.asked.count == 1 && second.asked.isEmpty)
     }
 
+    @Test("A timeout that a program sets holds for a code too")
+    func ownTimeout() async throws {
+        let node = FakeNode { _, _ in .init(body: #"{"detail":"The password was set."}"#, delay: .seconds(20)) }
+        try await FakeNode.run([node]) { addresses in
+            try await withClient(addresses, change: { $0.timeout = .seconds(1) }) { client in
+                _ = await #expect(throws: ClientError.self) { try await useCode(client) }
+            }
+        }
+    }
+
     @Test("A code isn't called wrong if a lost attempt may have used it")
     func codeAfterUnknown() async throws {
         let node = FakeNode { _, count in count < 2 ? .problem(503, "unknown-outcome") : .problem(403, "wrong-code") }

@@ -37,7 +37,7 @@ package struct EndpointDetails: Sendable {
         package static let bulk = Traits(rawValue: 8)
         /// The request's body is a CSV file, and `Input` is the query string.
         package static let takesCSV = Traits(rawValue: 16)
-        /// The node computes a slow hash of a password or one-time code, which waits behind all of its other work.
+        /// The node computes a slow hash of a password or one-time code, which can take long on a busy node.
         package static let hashesSecret = Traits(rawValue: 32)
     }
 

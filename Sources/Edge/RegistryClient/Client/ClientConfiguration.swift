@@ -9,8 +9,10 @@ public struct ClientConfiguration: Sendable {
     /// A PEM file of CA certificates to trust in addition to the system's, such as the cluster's own CA.
     public var authorityFile: String?
     /// The time limit for one request, including all retries. A bulk request gets at least two minutes, and up to
-    /// twenty while the nodes are only busy. One that checks or creates a password or code gets at least 35 seconds.
-    public var timeout: Duration = .seconds(15)
+    /// twenty while the nodes are only busy. Until you set this, one that checks or creates a password or code gets 35 seconds.
+    public var timeout: Duration = .seconds(15) { didSet { hashingTimeout = timeout } }
+    /// How long a node gets to hash a secret. Asking the next one would add to the load, and could find a code used up.
+    var hashingTimeout: Duration = .seconds(35)
     /// The time limit for one attempt when there are other nodes to try. A node decides or gives up within 5 seconds.
     /// Bulk requests, and those that check or create a password or code, get longer.
     public var attemptTimeout: Duration = .seconds(6)

@@ -30,8 +30,8 @@ extension ClientRequest {
             timeout = max(configuration.timeout, RegistryClient.bulkTimeout)
             attemptTimeout = RegistryClient.bulkAttemptTimeout
         } else if endpoint.traits.contains(.hashesSecret) {
-            timeout = max(configuration.timeout, RegistryClient.hashingTimeout)
-            attemptTimeout = max(configuration.attemptTimeout, RegistryClient.hashingTimeout)
+            timeout = configuration.hashingTimeout
+            attemptTimeout = max(configuration.attemptTimeout, configuration.hashingTimeout)
         }
     }
 }

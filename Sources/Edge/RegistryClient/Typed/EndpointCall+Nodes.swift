@@ -37,7 +37,7 @@ extension RegistryClient {
     ) async -> Answer? {
         var configuration = configuration
         configuration.nodes = nodes
-        configuration.timeout = timeout ?? configuration.timeout
+        if let timeout { configuration.timeout = timeout }
         guard !nodes.isEmpty, let client = try? RegistryClient(configuration) else { return nil }
         let answer = await body(client)
         await client.shutdown()

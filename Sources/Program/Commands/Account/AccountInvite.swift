@@ -125,29 +125,21 @@ struct AccountPassword: AsyncParsableCommand {
             if forgotten {
                 return Terminal.say(try await requestCode(client))
             }
-            do { try await setPassword(client) } catch ClientError.unknownOutcome(_, let cause) {
-                throw ExitStatus.unknown.error(
-                    "The outcome is unknown (\(cause)). Try to log in with the new password. If that fails, start over."
-                )
+            if let code {
+                let password = try SecretInput.readNew("New password", file: passwordFile)
+                try await reset(client) {
+                    $0.code = code
+                    $0.password = password
+                }
+            } else {
+                let present = try SecretInput.read("Current password")
+                let password = try SecretInput.readNew("New password", file: passwordFile)
+                _ = try await client.v1.sessions.changePassword {
+                    $0.currentPassword = present
+                    $0.password = password
+                }
             }
             Terminal.say("Password set. Log in with the new password.")
-        }
-    }
-
-    private func setPassword(_ client: RegistryClient) async throws {
-        if let code {
-            let password = try SecretInput.readNew("New password", file: passwordFile)
-            try await reset(client) {
-                $0.code = code
-                $0.password = password
-            }
-        } else {
-            let present = try SecretInput.read("Current password")
-            let password = try SecretInput.readNew("New password", file: passwordFile)
-            _ = try await client.v1.sessions.changePassword {
-                $0.currentPassword = present
-                $0.password = password
-            }
         }
     }
 
@@ -158,11 +150,7 @@ struct AccountPassword: AsyncParsableCommand {
             return try await reset(client) { _ in }
         } catch ClientError.refused(let problem) where problem.code == ProblemCode.forbidden.rawValue {
             for node in client.configuration.nodes {
-                let answer = await client.asking([node], timeout: .seconds(3)) { one -> String? in
-                    // A frozen node would hold the request for as long as a busy one may hash.
-                    guard (try? await one.send(one.v1.cluster.health.request(()))) != nil else { return nil }
-                    return try? await reset(one) { _ in }
-                }
+                let answer = await client.asking([node]) { one in try? await reset(one) { _ in } }
                 if let detail = answer ?? nil { return detail }
             }
             if problem.members["company"] != nil { throw ClientError.refused(problem) }

@@ -106,13 +106,7 @@ struct ContactVerify: AsyncParsableCommand {
 
     func run() async throws {
         try await client.run { client in
-            do {
-                ContactCommand.show(try await client.v1.contacts.verify(number) { $0.code = code }, output)
-            } catch ClientError.unknownOutcome(_, let cause) {
-                throw ExitStatus.unknown.error(
-                    "The outcome is unknown (\(cause)). Check with: e164 contact show \(number)"
-                )
-            }
+            ContactCommand.show(try await client.v1.contacts.verify(number) { $0.code = code }, output)
         }
     }
 }

@@ -53,18 +53,20 @@ package struct ClientOptions: ParsableArguments, Sendable {
 
     @Option(
         help: ArgumentHelp(
-            "How many seconds to keep retrying a request before giving up. Bulk work, passwords and codes get longer.",
+            "How many seconds to keep retrying a request before giving up. [default: 15, or 35 to check a secret]",
             valueName: "seconds"
         )
     )
-    var timeout = 15.0
+    var timeout: Double?
 
     static let defaultNode = "http://127.0.0.1:8441"
 
     package init() {}
 
     package func validate() throws {
-        guard timeout > 0, timeout <= 86_400 else { throw ValidationError("--timeout must be more than 0 seconds") }
+        guard timeout.map({ $0 > 0 && $0 <= 86_400 }) != false else {
+            throw ValidationError("--timeout must be more than 0 seconds")
+        }
     }
 
     /// Builds the client configuration. A saved API key is sent only to the nodes that it was saved with.
@@ -89,7 +91,7 @@ package struct ClientOptions: ParsableArguments, Sendable {
         if let file = configuration.authorityFile, !FileManager.default.isReadableFile(atPath: file) {
             throw UsageProblem("\(file) can't be read")
         }
-        configuration.timeout = .milliseconds(Int(timeout * 1_000))
+        if let timeout { configuration.timeout = .milliseconds(Int(timeout * 1_000)) }
         return configuration
     }
 
@@ -216,6 +218,10 @@ package struct ClientOptions: ParsableArguments, Sendable {
             Terminal.say("\(problem)")
             Terminal.say("The other companies approve it with: e164 proposal approve \(id)")
             Terminal.say("Follow it with: e164 proposal list")
+        } else if case .unknownOutcome(_, let cause)? = error as? ClientError,
+            !RequestOptions.isOffered.load(ordering: .relaxed)
+        {
+            Terminal.complain("The outcome is unknown (\(cause)). Check whether it worked before you try again.")
         } else {
             Terminal.complain("\(error)")
         }
