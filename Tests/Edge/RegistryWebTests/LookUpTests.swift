@@ -22,6 +22,14 @@ struct LookUpTests {
         }
     }
 
+    @Test("A list's results show each number's route")
+    func route() async throws {
+        let web = try await WebFixture()
+        let lrn = try #require(web.core.registry.routes.route(of: RegistryFixture.number("+12122200123")).lrn)
+        let page: String = try await web.post("/lookup", as: .carrier, ["csv": "+12122200123"]).text
+        #expect(page.contains("\(lrn.digits.suffix(4))</td>"))
+    }
+
     @Test("Only a visitor who may see the caller name is told anything about it")
     func callerName() async throws {
         let web = try await WebFixture()

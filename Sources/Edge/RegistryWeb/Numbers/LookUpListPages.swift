@@ -65,12 +65,13 @@ struct LookUpListPages: Sendable {
         switch row.result {
         case .failure(let problem):
             return [
-                "text": FieldError(field: "", value: row.text, rule: "").value, "type": "", "detail": reason(problem),
+                "text": FieldError(field: "", value: row.text, rule: "").value, "type": "", "route": "",
+                "detail": reason(problem),
             ]
         case .success(let finding):
             var model: Model = [
                 "number": site.numberModel(finding.number), "type": finding.type?.rawValue ?? "",
-                "detail": "", "isDisconnected": finding.disconnected == .yes,
+                "detail": "", "route": "", "isDisconnected": finding.disconnected == .yes,
                 "disconnected": finding.disconnected?.rawValue.replacing("-", with: " ") ?? "",
             ]
             if let state = finding.state { model["state"] = site.stateModel(state) }
@@ -78,6 +79,8 @@ struct LookUpListPages: Sendable {
             if let refusal = finding.refusal {
                 model["detail"] = reason(Problem(refused: refusal))
             } else if finding.state != .available {
+                let route: NumberRoute = site.routes.route(of: finding.number)
+                model["route"] = route.routingPrefix?.text ?? route.lrn.map(site.configuration.national) ?? ""
                 model["isPortable"] = finding.obstacles.isEmpty
                 model["detail"] = finding.obstacles.map { Explanation($0, site: site).title }.joined(separator: " ")
             }
