@@ -45,7 +45,6 @@ public final class Registry: Sendable {
     package let companies: Companies
     package let admissions: Admissions
     package let proposals: Proposals
-    package let administration: AdministrationLog
     package let log: Log
     public let deactivations: Deactivations
     /// The locations of postal codes.
@@ -217,14 +216,11 @@ public final class Registry: Sendable {
                 forks: forks
             )
         )
-        administration = AdministrationLog(records: records, cluster: cluster)
         log = Log(
             records: records,
+            cluster: cluster,
             numbers: numbers,
             orders: orders,
-            blocks: blocks,
-            areaCodes: areaCodes,
-            ocns: ocns,
             apiKeys: apiKeys,
             accounts: accounts
         )
@@ -347,9 +343,6 @@ public final class Registry: Sendable {
             }
             // These begin at each start and have no items that become due, so they are not background tasks.
             group.addTask { [policies] in await policies.establish() }
-            group.addTask { [administration] in
-                repeat { await administration.prune() } while (try? await Task.sleep(for: .seconds(86_400))) != nil
-            }
             group.addTask { [numbers] in await numbers.counts.run() }
             group.addTask { [records] in await records.tables.blocks.coCodes.loadAll(from: records.registers) }
             group.addTask { [portOrders] in await portOrders.copyOpenOrdersOnce() }

@@ -69,12 +69,6 @@ static const cconsole_file files[] = {
     {"templates/address-offer.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/address-offer.mustache"
     , 0}},
-    {"templates/administration-entry.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/administration-entry.mustache"
-    , 0}},
-    {"templates/administration.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/administration.mustache"
-    , 0}},
     {"templates/alert.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/alert.mustache"
     , 0}},

@@ -19,7 +19,7 @@ public final class AccountTable: Sendable {
         /// The users of a customer, including those that a merger has linked to it.
         case users(CustomerID)
         case withPasskey([UInt8])
-        /// Those who share an alias in the administration log.
+        /// Those who share an alias in the log.
         case created(Timestamp)
     }
 

@@ -71,15 +71,4 @@ public struct AreaCodes: Sendable {
             return old != nil || keepsRules && (wider ?? new).kind == new.kind ? nil : .denied(.needsVote)
         }
     }
-
-    /// Returns the history of an area code. Only system administrators can read the history.
-    package func history(
-        of areaCode: AreaCode,
-        _ window: HistoryWindow = .first,
-        caller: Caller
-    ) async throws(RequestFailure) -> RecordHistory {
-        try await records.history(at: RegisterKeys.key(areaCode), window, caller) { (_: AreaCodeRecord?) in
-            .common
-        }
-    }
 }

@@ -328,15 +328,4 @@ public final class Blocks: Sendable {
             !$0.description.hasPrefix(digits)
         }
     }
-
-    /// Returns the history of a block. Only the block's current holder and system administrators can read the history.
-    package func history(
-        of block: BlockPrefix,
-        _ window: HistoryWindow = .first,
-        caller: Caller
-    ) async throws(RequestFailure) -> RecordHistory {
-        try await records.history(at: RegisterKeys.key(block), window, caller) { (stored: BlockRecord?) in
-            .init(ocn: stored?.holder)
-        }
-    }
 }

@@ -3,7 +3,7 @@
 /// No prefix may be the start of another, or a scan for one kind would return rows of both. The compiler rejects equal
 /// prefixes, and `IndexPrefixTests` rejects the others. A `NotePrefix` counts too.
 /// Any change to the rows needs a new `RegistryIndex.version`. A downgrade hands them to the previous release, which reads
-/// `eB` and `eK` as its own.
+/// `A`, `eB` and `eK` as its own. Without `eB`, it derives its `A` rows again.
 ///
 /// A `time` is 15 digits of milliseconds since 1970. In a list that is sorted newest first, it is subtracted from
 /// 999,999,999,999,999. The `id` of a port order, reversal or merger is in base 32.
@@ -135,8 +135,6 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     case logEntry = "L"
     /// See `JobRecords`: a record that a job changed.
     case jobRecord = "J"
-    /// See `ActRow`: a version that a system administrator wrote. `AdministrationLog` removes the row after a year.
-    case administrativeAct = "A"
 }
 
 extension IndexPrefix {

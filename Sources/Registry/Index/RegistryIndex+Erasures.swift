@@ -27,6 +27,6 @@ extension RegistryIndex {
 
     /// Whether a row says that something happened, and so stays when an erasure changes its version.
     package static func outlivesErasure(_ row: [UInt8]) -> Bool {
-        isNotice(row) || [.administrativeAct, .logEntry, .jobRecord].contains(IndexPrefix(of: row))
+        isNotice(row) || [.logEntry, .jobRecord].contains(IndexPrefix(of: row))
     }
 }

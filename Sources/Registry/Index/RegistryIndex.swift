@@ -11,7 +11,7 @@ import Wire
 /// and type, so a number whose reservation or aging period has expired still appears in its old state.
 public enum RegistryIndex {
     /// A node rebuilds an index that has another version. `IndexVersionTests` notices most changes that need a new one.
-    package static let version: Int = 2
+    package static let version: Int = 3
 
     private static let stop = UInt8(ascii: ".")
     /// The separator after a reference, which never contains a newline.
@@ -28,9 +28,7 @@ public enum RegistryIndex {
             for row in numberRows(of: listing, version) { row.withUnsafeBytes(body) }
             WordIndex.forEachRow(of: listing, body)
         }
-        guard let stamp = ActRow.stamp(of: key, version) else { return }
-        ActRow(of: key, version, stamp)?.bytes.withUnsafeBytes(body)
-        LogRow.forEach(of: key, version, stamp, body)
+        LogRow.forEach(of: key, version, body)
     }
 
     private static func recordRows(of key: RegisterKey, _ version: Version) -> [[UInt8]] {

@@ -14,6 +14,14 @@ package struct LogEntry: Sendable {
         case carrier(OCN)
         case apiKey(String)
         case account(MailAddress)
+        /// A record whose history the reader can't open, with its ID, or else its carrier if it has one.
+        case other(Kind, String)
+    }
+
+    /// The raw values are the API's.
+    package enum Kind: String, Sendable {
+        case membership, companies, policy, country, fields, hook, portOrder, portReversal, merger, certificate
+        case identityProvider, customer, apiKey, account
     }
 
     package struct Job: Sendable {
@@ -27,7 +35,7 @@ package struct LogEntry: Sendable {
 
     package let subject: Subject
     package let change: HistoryEntry
-    /// The name of a customer, API key or account.
+    /// The name of a customer, API key or account, or what a new membership changed.
     package internal(set) var name: String?
     package internal(set) var job: Job?
 }
@@ -40,6 +48,8 @@ package struct LogQuery: Sendable {
     package var job: String?
     package var customer: CustomerName?
     package var record: LogEntry.Subject?
+    /// Whether to list only what system administrators did, except for adding numbers and customers.
+    package var isForAdministrators: Bool = false
     package var since: Timestamp = .epoch
     package var until: Timestamp = .latest
     /// The `next` of the previous page.
@@ -76,6 +86,7 @@ extension LogEntry.Subject {
         case .carrier(let ocn): RegisterKeys.key(ocn)
         case .apiKey(let id): RegisterKeys.key(apiKey: id)
         case .account(let mail): RegisterKeys.key(mail)
+        case .other: nil
         }
     }
 
@@ -89,6 +100,7 @@ extension LogEntry.Subject {
         case .carrier(let ocn): ("ocn", ocn.description)
         case .apiKey(let id): ("apiKey", APIKeyRecord.actorPrefix + id)
         case .account(let mail): ("account", mail.text)
+        case .other(let kind, let id): (kind.rawValue, id)
         }
     }
 }

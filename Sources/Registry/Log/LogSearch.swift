@@ -42,7 +42,7 @@ struct LogSearch {
         }
         // A cursor would tell that a hidden record exists.
         if let record = query.record {
-            _ = try await log.history(of: record, HistoryWindow(after: 0, limit: 1), reader)
+            _ = try await log.history(of: record, HistoryWindow(after: 0, limit: 1), caller: reader)
         }
         var listed: [RegisterKey]? = query.record.map { [$0.key].compactMap(\.self) }
         if let name = query.customer {
@@ -53,7 +53,7 @@ struct LogSearch {
         guard let listed else { return }
         let versions: [Accepted?] = await records.registers.reading { $0.registers(listed) }
         keys = zip(listed, versions).compactMap { key, accepted in
-            accepted.map { (key, ActRow.stamp(of: key, $0.version)?.time ?? .latest) }
+            accepted.map { (key, LogRow.stamp(of: key, $0.version)?.time ?? .latest) }
         }.sorted { $0.time > $1.time }
     }
 
@@ -114,10 +114,15 @@ struct LogSearch {
             }
             return (await entries(found), rows.count > count ? rows[count - 1] : nil)
         }
-        // A shared cluster stores an address as its pseudonym.
-        let stored: [String]? = actors?.flatMap { [$0, MailAddress($0)?.pseudonym.text ?? $0] }
-        let authors: Set<UInt16>? = stored.map { Set($0.map { LogRow.author(VersionStamp.author(named: $0)) }) }
-        let streams = LogStreams(carrier: query.ocn, authors: authors, since: query.since, reader: reader)
+        // What administrators did to shared records, and took from a carrier, is in the stream of no carrier.
+        let shared: [UInt32] = query.isForAdministrators && reader.ocn != nil ? [0] : []
+        let streams = LogStreams(
+            query.ocn.map { shared + [$0.packed] },
+            actors?.sorted(),
+            ofAdministrators: query.isForAdministrators,
+            since: query.since,
+            reader
+        )
         let places = await records.registers.reading { streams.places(after: last, count: count + 1, in: $0) }
         var entries: [LogEntry] = []
         for place in places.prefix(count) { entries += await self.entries(at: place) }
@@ -128,15 +133,11 @@ struct LogSearch {
         let position: LogPosition = place.position
         guard position.version > 0 else {
             let mark = JobMark(start: position.time, digest: position.name.bigEndianValue)
-            return await entry(forAllOf: mark, at: place.carrier).map { [$0] } ?? []
-        }
-        guard let key = RegisterKey(checking: String(decoding: position.name, as: UTF8.self)) else { return [] }
-        var keys: [RegisterKey] = [key]
-        if RegisterKeys.kind(of: key) == .account, let time = ActRow.creation(ofAlias: key) {
-            keys = records.tables.accounts.all(in: .created(time)).map { RegisterKeys.key($0.record.mail) }
+            return await entry(forAllOf: mark, at: query.ocn ?? place.carrier).map { [$0] } ?? []
         }
         // After a fork, the number of a version can have gone to another.
-        return await entries(keys.map { (position, $0, nil) }).filter { $0.change.provenance.time == position.time }
+        return await entries(log.keys(at: position).map { (position, $0, nil) })
+            .filter { $0.change.provenance.time == position.time }
     }
 
     private func entry(forAllOf mark: JobMark, at carrier: OCN?) async -> LogEntry? {
@@ -164,7 +165,8 @@ struct LogSearch {
         for (position, key, mark) in found {
             // The author is compared as the reader sees it, so a filter reveals none that is withheld.
             guard var entry = await log.entry(key, version: position.version, for: reader),
-                actors?.contains(entry.change.provenance.actor) != false
+                actors?.contains(entry.change.provenance.actor) != false,
+                !query.isForAdministrators || entry.change.provenance.role == .systemAdministrator
             else { continue }
             if let mark, jobs[mark] == nil {
                 let summary: JobSummary? = await log.orders.summary(of: mark, reader)

@@ -1,35 +1,44 @@
 import Algorithms
 import Numbering
+import Wire
 
 /// Merges the streams of `LogRow` that a reader wants.
 struct LogStreams: Sendable {
     typealias Place = (position: LogPosition, carrier: OCN?)
 
-    /// `nil` for every carrier that the reader is not barred from.
-    let carrier: OCN?
-    let authors: Set<UInt16>?
-    let since: Timestamp
-    let reader: Caller
+    /// The packed OCNs in ascending order, or `nil` for every carrier that the reader is not barred from.
+    private let carriers: [UInt32]?
+    private let authors: Set<UInt16>?
+    private let isForAdministrators: Bool
+    private let since: Timestamp
+    private let reader: Caller
+
+    init(_ carriers: [UInt32]?, _ actors: [String]?, ofAdministrators: Bool, since: Timestamp, _ reader: Caller) {
+        // A shared cluster stores an address as its pseudonym.
+        let stored: [String]? = actors?.flatMap { [$0, MailAddress($0)?.pseudonym.text ?? $0] }
+        authors = stored.map { Set($0.map { LogRow.author(VersionStamp.author(named: $0)) }) }
+        (self.carriers, isForAdministrators, self.since, self.reader) = (
+            carriers?.sorted(), ofAdministrators, since, reader
+        )
+    }
 
     /// Returns the next `count` places, or fewer at the end of the log.
     func places(after last: LogPosition, count: Int, in view: any LocalView) -> [Place] {
-        let (end, own): (LogPosition, [UInt8]?) = (
-            LogPosition(since, version: 0, name: [0xff, 0xff]), carrier?.packed.bigEndianBytes
-        )
+        let end = LogPosition(since, version: 0, name: [0xff, 0xff])
         let walk: any IndexRows = view.index(prefix: LogRow.prefix, from: LogRow.prefix + last.day)
         var found: [Place] = []
         while let first = walk.row {
             let (day, stream) = (Array(first[..<LogRow.dayEnd]), Array(first[..<LogRow.streamEnd]))
             let limit: LogPosition = found.count < count ? end : found[count - 1].position
             guard !limit.day.lexicographicallyPrecedes(day.dropFirst()) else { break }
-            let holder: ArraySlice<UInt8> = stream[LogRow.dayEnd..<LogRow.carrierEnd]
-            if let own, !holder.elementsEqual(own) {
-                _ = walk.advance(to: day + (holder.lexicographicallyPrecedes(own) ? own : [0xff]))
+            let holder = UInt32(stream[LogRow.dayEnd..<LogRow.carrierEnd].bigEndianValue)
+            if let carriers, !carriers.contains(holder) {
+                _ = walk.advance(to: day + (carriers.first { $0 > holder }?.bigEndianBytes ?? [0xff]))
                 continue
             }
-            let ocn: OCN? = OCN(packed: UInt32(holder.bigEndianValue))
-            if !reader.isBarred(from: ocn),
-                authors?.contains(UInt16(stream[LogRow.carrierEnd...].bigEndianValue)) != false
+            let (ocn, author) = (OCN(packed: holder), UInt16(stream[LogRow.carrierEnd...].bigEndianValue))
+            if !reader.isBarred(from: ocn), !isForAdministrators || author >= LogRow.administrator,
+                authors?.contains(author & ~LogRow.administrator) != false
             {
                 if day.dropFirst().elementsEqual(last.day) { _ = walk.advance(to: stream + last.rest + [0]) }
                 take(stream, of: ocn, from: walk, before: end, count: count, into: &found)

@@ -49,14 +49,14 @@ extension Numbers {
     }
 
     /// Returns the version in which the caller lost a number, without its values, which are the next carrier's business.
-    func portOut(_ key: RegisterKey, version number: UInt64, for caller: Caller) async -> HistoryEntry? {
-        guard let version = await records.registers.version(number, of: key),
+    func portOut(_ key: RegisterKey, version number: UInt64, for caller: Caller) async -> LogEntry? {
+        guard RegisterKeys.kind(of: key) == .number, let version = await records.registers.version(number, of: key),
             let record = NumberRecord(content: version.content), let losing = record.losingCarrier,
             records.mayReadHistory(of: .init(ocn: losing), caller)
         else { return nil }
         var entry: HistoryEntry = entry(version, record, after: record, caller: caller)
         entry.initiator = await Initiators(records: records).find(for: [record], reader: caller)[0]
-        return entry
+        return LogEntry(subject: .number(record.number), change: entry)
     }
 
     /// Whether a number has a history that the caller may read.

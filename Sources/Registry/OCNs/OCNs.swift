@@ -82,15 +82,4 @@ public struct OCNs: Sendable {
             return command(ocn, draft, mustExist: true, context: context).decide(current, version)
         }
     }
-
-    /// Returns the history of a carrier. Only the carrier itself and system administrators can read the history.
-    package func history(
-        of ocn: OCN,
-        _ window: HistoryWindow = .first,
-        caller: Caller
-    ) async throws(RequestFailure) -> RecordHistory {
-        try await records.history(at: RegisterKeys.key(ocn), window, caller) { (stored: OCNRecord?) in
-            .init(ocn: stored?.ocn)
-        }
-    }
 }

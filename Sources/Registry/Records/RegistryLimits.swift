@@ -15,8 +15,8 @@ public struct RegistryLimits: Hashable, Sendable {
     package var quorumReadLifetime: Duration = .seconds(1)
     /// How long a request waits for a change that is probably on its way to this node.
     package var gossipDelay: Duration = .milliseconds(250)
-    /// After this many index rows and records of one kind of change, the administration log begins no earlier hour.
-    package var administrationBudget: Int = 4_000
+    /// How many changes of another company's administrators are read to find one that concerns the reader.
+    package var administrationBudget: Int = 2_000
     /// The maximum count of telephone numbers in a bulk lookup.
     public var lookUpSize = 10_000
     /// The maximum number of entries on a page of a list.

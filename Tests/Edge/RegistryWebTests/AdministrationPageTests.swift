@@ -72,8 +72,8 @@ struct AdministrationPageTests {
         _ = try await registry.areaCodes.put(code, area, cluster.gamma.approved)
 
         let common = [
-            "Carrier deactivated", "Carrier reactivated", "Area code closed", "Number rerouted", "Webhook added",
-            "old.alpha.example", "hook.alpha.example",
+            "Carrier updated", "Area code updated", "closed", "Webhook added", "old.alpha.example",
+            "hook.alpha.example",
         ]
         let rivals = ["old.beta.example", "hook.beta.example"]
         #expect(try await page("/administration").contains("Numbering plan added") == (home == .gb))
@@ -83,7 +83,7 @@ struct AdministrationPageTests {
         }
     }
 
-    @Test("A bulk change hides no act of the same hour, and both pages say that it was not read in full")
+    @Test("A company's work on its own numbers hides no act, or Home says that it could not check everything")
     func crowdedHour() async throws {
         let numbers = (1_000...1_070).map { RegistryFixture.number("\(home)212220\($0)") }
         #expect(try await !page("/home").contains("too many changes"))
@@ -96,11 +96,11 @@ struct AdministrationPageTests {
             changes: .none,
             cluster.alpha.request
         )
-        for number in numbers { _ = try await registry.numbers.release(number, cluster.beta.approved) }
+        for number in numbers.reversed() { _ = try await registry.numbers.release(number, cluster.beta.approved) }
         web.core.clock.advance(seconds: 61)
-        let (news, log) = (try await page("/home"), try await page("/administration"))
+        let news = try await page("/home")
         #expect(news.contains("An administrator of beta changed") && news.contains("too many changes"))
-        #expect(log.contains("2122201070") && log.contains("too large to read in full"))
+        #expect(try await page("/administration").contains("2122201070"))
     }
 
     @Test(
@@ -138,9 +138,8 @@ struct AdministrationPageTests {
             _ = try await registry.blocks.change(blocks[0], .reclaim, cluster.alpha.request)
         }
         #expect(try await page("/home").contains(warning))
-        let headline = home.choose(us: "Block transferred", gb: "Block taken back")
         let lines = try await page("/administration?format=csv").split(whereSeparator: \.isNewline)
-        #expect(lines.contains { $0.contains(headline) && $0.contains("Verizon") })
+        #expect(lines.contains { $0.contains("gamma") && $0.contains("Block") && $0.contains("Verizon") })
     }
 
     @Test("A company sees the API keys and accounts that another made for its carrier", arguments: [true, false])
@@ -167,7 +166,7 @@ struct AdministrationPageTests {
         #expect(log.contains("planted-alpha") && !log.contains("planted-beta"))
     }
 
-    @Test("The download has every act once, even if the page stops early")
+    @Test("The download has every act once, even if they fill several pages")
     func download() async throws {
         try await meddle(with: web.core.verizonCaller, "2122200772", "alpha")
         let number = RegistryFixture.number("\(home)2122200772")
@@ -183,11 +182,11 @@ struct AdministrationPageTests {
             from: RequestOrigin()
         )
         let headers: HTTPFields = [.cookie: "e164_session=" + login.token.text]
-        #expect(try await web.ask(.get, "/administration", headers: headers).text.contains("stopped early"))
+        #expect(try await web.ask(.get, "/administration", headers: headers).text.contains("/administration?cursor="))
         let lines = try await web.ask(.get, "/administration?format=csv", headers: headers).text.split(
             whereSeparator: \.isNewline
         )
-        #expect(lines.count { $0.contains("Number rerouted") } == 5)
+        #expect(lines.count { $0.contains(/sip:\d+@alpha/) } == 64)
         #expect(lines.count { $0.contains("Webhook added") } == 1)
     }
 

@@ -81,7 +81,7 @@ struct CompanyPageTests {
         #expect(try await web.post("/numbers/\(numbers[0])/update", as: .carrier, ["cnam": "LATER"]).status == 303)
         let all = try await web.ask(.get, "/administration", as: .systemAdministrator).text
         for text in [
-            "Made node 3 (gamma) a voter", "Added the company beta", "Telnyx LLC",
+            "Made node 3 (gamma) a voter", "Companies updated", "073H",
         ] {
             #expect(all.contains(text), "\(text)")
         }

@@ -117,16 +117,16 @@ struct AsOfTests {
         for (id, holder) in [("b1", RegistryFixture.verizon), ("b2", RegistryFixture.telnyx)] {
             _ = try await registry.blocks.change(block, .correct(holder), RegistryFixture.request(id, administrator))
         }
-        let ocn = try await registry.ocns.history(of: RegistryFixture.verizon, caller: administrator)
-        let grants = try await registry.blocks.history(of: block, caller: fixture.telnyxCaller)
+        let ocn = try await registry.log.history(of: .carrier(RegistryFixture.verizon), caller: administrator)
+        let grants = try await registry.log.history(of: .block(block), caller: fixture.telnyxCaller)
         guard let code = AreaCode("212") else { throw Unexpected() }
-        let area = try await registry.areaCodes.history(of: code, caller: administrator)
+        let area = try await registry.log.history(of: .areaCode(code), caller: administrator)
         guard
             case .denied? = await refusal(of: {
-                try await registry.blocks.history(of: block, caller: fixture.verizonCaller)
+                try await registry.log.history(of: .block(block), caller: fixture.verizonCaller)
             }),
             case .denied? = await refusal(of: {
-                try await registry.areaCodes.history(of: code, caller: fixture.verizonCaller)
+                try await registry.log.history(of: .areaCode(code), caller: fixture.verizonCaller)
             })
         else { throw Unexpected() }
         #expect(ocn.flaw == nil && grants.flaw == nil && area.flaw == nil)

@@ -11,9 +11,9 @@ struct IndexVersionTests {
     func kinds() {
         let prefixes = IndexPrefix.allCases.map(\.rawValue).sorted().joined(separator: " ")
         let known =
-            "A F J L Ma Mr Va Vc Vn Vr Vs Vw b c eH eR eU eX eY eZ ea ec eh ej "
+            "F J L Ma Mr Va Vc Vn Vr Vs Vw b c eH eR eU eX eY eZ ea ec eh ej "
             + "ek el em en eo ep er es ew ez f g h i j l m o p q r s t u w x y z"
-        #expect(RegistryIndex.version == 2 && prefixes == known)
+        #expect(RegistryIndex.version == 3 && prefixes == known)
     }
 
     @Test("It names a node's keys, in any order")

@@ -10,14 +10,11 @@ package struct VersionStamp: Sendable {
     package private(set) var role: Role = .carrier
     package private(set) var isByNode: Bool = false
     /// The operation's stored code.
-    package private(set) var operationCode: UInt64 = 0
+    private var operationCode: UInt64 = 0
     /// A number's packed OCN, or 0.
     package private(set) var carrier: UInt32 = 0
     package private(set) var job: JobMark?
 
-    private static let erasedAuthor: UInt32 = author(named: MailAddress.erased.text)
-
-    package var isAuthorErased: Bool { author == Self.erasedAuthor }
     package var operation: Operation? { Operation(wireCode: operationCode) }
 
     package static func author(named actor: String) -> UInt32 { Array(actor.utf8).withUnsafeBytes(digest) }

@@ -17,6 +17,8 @@ extension API {
             "customer", optional: .text, "A customer's ID, account number or name. This includes its former numbers.")
         public let record = Member(
             "record", optional: .text, "A number, customer ID, block, area code, OCN, email address or `key:ID`.")
+        public let administrators = Member(
+            "administrators", .boolean, default: false, "List only what system administrators changed.")
         public let ocn = Member.ocnFilter
         public let since = Member("since", optional: .time(orDay: .beginning), "The earliest time or day.")
         public let until = Member("until", optional: .time(orDay: .end), "The latest time or day.")
@@ -27,7 +29,7 @@ extension API {
     /// One change to a record. If it has a `count`, it is the first change of a job, and stands for all of them.
     public struct LogEntry: ResponseBody {
         public static let shape = Shape(Self())
-        public let kind = Member("kind", .text, "number, customer, block, areaCode, ocn, apiKey or account.")
+        public let kind = Member("kind", .text, "Such as number, customer, block, ocn, apiKey, account or hook.")
         public let record = Member("record", .text)
         public let name = Member("name", optional: .text, "The name of a customer, API key or account.")
         public let change = Member("change", .object(HistoryVersion.self))

@@ -37,7 +37,11 @@ struct AreaCodeController: Controller {
 
     private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws -> Reply<API.History> {
         let areaCode = try call.parameter("areaCode", as: .anyAreaCode)
-        let history = try await areaCodes.history(of: areaCode, query.window, caller: try call.identifiedCaller())
+        let history = try await registry.log.history(
+            of: .areaCode(areaCode),
+            query.window,
+            caller: try call.identifiedCaller()
+        )
         return Reply(history, query) { $0.areaCode = areaCode.description }
     }
 

@@ -43,7 +43,11 @@ struct BlockController: Controller {
 
     private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws -> Reply<API.History> {
         let block = try call.parameter("block", as: .blockInput)
-        let history = try await blocks.history(of: block, query.window, caller: try call.identifiedCaller())
+        let history = try await registry.log.history(
+            of: .block(block),
+            query.window,
+            caller: try call.identifiedCaller()
+        )
         return Reply(history, query) { $0.block = block.description }
     }
 

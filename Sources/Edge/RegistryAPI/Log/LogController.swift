@@ -1,7 +1,3 @@
-import Formats
-import HTTPTypes
-import Hummingbird
-import NIOCore
 import Numbering
 import Registry
 import RegistryContract
@@ -21,24 +17,20 @@ struct LogController: Controller {
         (query.author, query.job, query.customer) = (
             filters.author, filters.job, filters.customer.map { CustomerName($0) }
         )
-        (query.ocn, query.cursor) = (filters.ocn, filters.page.cursor)
+        (query.ocn, query.cursor, query.isForAdministrators) = (
+            filters.ocn, filters.page.cursor, filters.administrators
+        )
         (query.since, query.until) = (filters.since ?? .epoch, filters.until ?? .latest)
         query.record = try filters.record.map { try LogEntry.Subject(typed: $0, configuration) }
         let first: Page<LogEntry, String> = try await registry.log.list(query, caller: caller)
         guard filters.format == .csv else { return Reply(first, cursor: \.self) { Model<API.LogEntry>($0) } }
-        let body = Hummingbird.ResponseBody { [query] writer in
-            var (query, page, csv) = (query, first, CSVWriter())
-            csv.write(Model<API.LogEntry>.columns)
-            while true {
-                for entry in page.items { csv.write(Model<API.LogEntry>(entry).cells) }
-                try await writer.write(ByteBuffer(bytes: csv.bytes))
-                guard let next = page.next else { return try await writer.finish(nil) }
-                (query.cursor, csv) = (next, CSVWriter())
-                page = try await registry.log.list(query, caller: caller)
-            }
+        return Reply(csv: first, columns: Model<API.LogEntry>.columns) {
+            Model<API.LogEntry>($0).cells
+        } fetch: { [query] in
+            var later: LogQuery = query
+            later.cursor = $0
+            return try await registry.log.list(later, caller: caller)
         }
-        let headers: HTTPFields = [.contentType: "text/csv; charset=utf-8", .cacheControl: "no-store"]
-        return Reply(raw: Response(status: .ok, headers: headers, body: body))
     }
 }
 

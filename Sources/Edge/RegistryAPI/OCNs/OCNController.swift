@@ -29,7 +29,11 @@ struct OCNController: Controller {
 
     private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws -> Reply<API.History> {
         let ocn = try call.parameter("ocn", as: .ocn)
-        let history = try await ocns.history(of: ocn, query.window, caller: try call.identifiedCaller())
+        let history = try await registry.log.history(
+            of: .carrier(ocn),
+            query.window,
+            caller: try call.identifiedCaller()
+        )
         return Reply(history, query) { $0.ocn = ocn.description }
     }
 

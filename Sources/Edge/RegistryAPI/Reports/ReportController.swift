@@ -1,7 +1,4 @@
 import Formats
-import HTTPTypes
-import Hummingbird
-import NIOCore
 import Numbering
 import Registry
 import RegistryContract
@@ -117,23 +114,11 @@ struct ReportController: Controller {
             return Reply(Model(unchecked: page.json))
         }
         let columns = Report.Item.shape.layout.slots.map(\.name)
-        let body = Hummingbird.ResponseBody { writer in
-            var page = first
-            var csv = CSVWriter()
-            csv.write(columns)
-            while true {
-                for item in page.items {
-                    let json = row(item).json
-                    for column in columns { csv.field(json[column].flatMap { $0.text ?? $0.bool?.description }) }
-                    csv.endLine()
-                }
-                try await writer.write(ByteBuffer(bytes: csv.take()))
-                guard let cursor = page.next else { break }
-                page = try await fetch(cursor)
-            }
-            try await writer.finish(nil)
+        return Reply(csv: first, columns: columns) { item in
+            let json: JSONValue = row(item).json
+            return columns.map { json[$0].flatMap { $0.text ?? $0.bool?.description } ?? "" }
+        } fetch: {
+            try await fetch($0)
         }
-        let headers: HTTPFields = [.contentType: "text/csv; charset=utf-8", .cacheControl: "no-store"]
-        return Reply(raw: Response(status: .ok, headers: headers, body: body))
     }
 }

@@ -1,6 +1,7 @@
 import Formats
 import HTTPTypes
 import Hummingbird
+import NIOCore
 import Registry
 import RegistryContract
 import RegistryHTTP
@@ -74,6 +75,27 @@ struct Reply<Output: APIShape> {
             .contentType: "text/csv; charset=utf-8", .cacheControl: "no-store", .known("E164-Count"): "\(count)",
         ]
         self.init(raw: Response(status: .ok, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: table.bytes))))
+    }
+
+    /// Streams a page and all that follow it as one CSV file.
+    init<Item: Sendable, Cursor: Sendable>(
+        csv first: Page<Item, Cursor>,
+        columns: [String],
+        cells: @escaping @Sendable (Item) -> [String],
+        fetch: @escaping @Sendable (Cursor) async throws -> Page<Item, Cursor>
+    ) {
+        let body = Hummingbird.ResponseBody { writer in
+            var (page, csv) = (first, CSVWriter())
+            csv.write(columns)
+            while true {
+                for item in page.items { csv.write(cells(item)) }
+                try await writer.write(ByteBuffer(bytes: csv.take()))
+                guard let cursor = page.next else { return try await writer.finish(nil) }
+                page = try await fetch(cursor)
+            }
+        }
+        let headers: HTTPFields = [.contentType: "text/csv; charset=utf-8", .cacheControl: "no-store"]
+        self.init(raw: Response(status: .ok, headers: headers, body: body))
     }
 
     /// Returns the reply with a header that the endpoint declares. A `nil` value omits the header.

@@ -105,7 +105,7 @@ struct AreaCodePages: Sendable {
             "formResidential": edit["residentialDays"], "formBusiness": edit["businessDays"], "edit": edit.model,
         ]
         if let caller = request.caller, request.may(.manageAreaCodes, .common),
-            let history = try? await areaCodes.history(of: code, caller: caller)
+            let history = try? await request.site.log.history(of: .areaCode(code), caller: caller)
         {
             model["history"] = HistoryModel.make(history, request.site, limit: 12)
             model["chain"] = HistoryModel.chain(history)

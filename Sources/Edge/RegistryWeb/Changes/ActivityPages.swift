@@ -3,22 +3,23 @@ import Numbering
 import Registry
 import RegistryHTTP
 
-/// `/activity`: the log of who changed what.
+/// `/activity`: the log of who changed what. `/administration` is the same for what system administrators did.
 struct ActivityPages: Sendable {
     let log: Log
 
+    static let administration: String = "/administration"
     private static let filters: [String] = ["author", "job", "customer", "record", "ocn", "from", "through"]
 
     var routes: [PageRoute] {
-        [
+        ["/activity", Self.administration].map { path in
             PageRoute(
                 .get,
-                "/activity",
+                path,
                 .operation(.listHoldings),
                 failingOn: { await page(nil, $0, problem: $1) },
                 handle: list
             )
-        ]
+        }
     }
 
     static func path(job: String) -> String { "/activity?job=" + job.percentEncoded }
@@ -31,6 +32,7 @@ struct ActivityPages: Sendable {
         )
         (query.ocn, query.cursor) = (try request.ocn("ocn"), values["cursor"])
         query.record = try values["record"].map { try LogEntry.Subject(typed: $0, request.site.configuration.api) }
+        query.isForAdministrators = request.http.uri.path == Self.administration
         // The days are those that the page shows.
         let zone: CivilZone = request.site.pageZone
         query.since = try values.read("from", rule) { Timestamp(typed: $0 + " 00:00", in: zone) } ?? .epoch
@@ -53,18 +55,19 @@ struct ActivityPages: Sendable {
         -> Response
     {
         let (kept, entries) = (request.query.query(without: ["cursor", "format"]), found?.items ?? [])
+        let isForActs: Bool = request.http.uri.path == Self.administration
+        let (path, title) = isForActs ? (Self.administration, "Administration log") : ("/activity", "Activity")
         var model: Model = [
             "isAdministrator": request.caller?.role.isForAllCarriers == true, "isFiltered": !kept.isEmpty,
-            "hasAdministration": PageRoute.admits(request.caller, .operation(.showCluster)),
+            "isForActs": isForActs, "logPath": path, "rows": entries.map { LogModel($0, request).row },
             "isEmpty": entries.isEmpty && problem == nil, "mergerNews": await MergerNews.recent(request),
-            "more": found?.next.map { "/activity?cursor=\($0)&" + kept } ?? "", "hasEntries": !entries.isEmpty,
-            "csv": "/activity?format=csv&" + kept, "xlsx": "/activity?format=xlsx&" + kept,
-            "rows": entries.map { LogModel($0, request).row },
+            "more": found?.next.map { "\(path)?cursor=\($0)&" + kept } ?? "", "hasEntries": !entries.isEmpty,
+            "csv": "\(path)?format=csv&" + kept, "xlsx": "\(path)?format=xlsx&" + kept,
         ]
         model["filter"] = Dictionary(uniqueKeysWithValues: Self.filters.map { ($0, request.query[$0] ?? "") }) as Model
         if request.query["job"] != nil, let first = entries.first {
             model["opened"] = LogModel(first, request).job(undoing: true)
         }
-        return request.page("activity", title: "Activity", model, problem: problem)
+        return request.page("activity", title: title, model, problem: problem)
     }
 }

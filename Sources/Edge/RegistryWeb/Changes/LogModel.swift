@@ -6,6 +6,16 @@ import RegistryHTTP
 
 /// An entry of the log, as a row of its page and as lines of a download.
 struct LogModel {
+    /// The page of a record whose history the reader can't open. A path that ends in a slash takes the record's ID.
+    private static let others: [LogEntry.Kind: (noun: String, path: String)] = [
+        .membership: ("Cluster", "/cluster"), .companies: ("Companies", "/companies"),
+        .policy: ("Policy", "/policy"),
+        .country: ("Numbering plan", "/countries/"), .fields: ("Custom fields", ""), .hook: ("Webhook", "/hooks"),
+        .portOrder: ("Port order", "/port-orders/"), .portReversal: ("Reversal", "/port-reversals/"),
+        .merger: ("Merger", "/mergers/"), .certificate: ("Certificate", ""), .identityProvider: ("Single sign-on", ""),
+        .customer: ("Customer", ""), .apiKey: ("API key", ""), .account: ("Account", ""),
+    ]
+
     private let entry: LogEntry
     private let request: PageRequest
     private let event: Model
@@ -19,7 +29,12 @@ struct LogModel {
     private var headline: String {
         let verb: String = entry.change.version == 1 ? "added" : "updated"
         return switch entry.subject {
-        case _ where entry.change.provenance.operation == .eraseData: Operation.eraseData.eventName
+        case _ where entry.change.provenance.operation == .eraseData:
+            Operation.eraseData.eventName
+                + (author.source == Provenance.holdOverrideMark ? " despite a legal hold" : "")
+        case .other(.membership, _): entry.name?.capitalizedFirst ?? ""
+        case .other(.portOrder, _): event["operation"] as? String ?? ""
+        case .other(let kind, _): Self.others[kind].map { "\($0.noun) \(verb)" } ?? ""
         case .number: event["operation"] as? String ?? ""
         case .customer: "Customer " + verb
         case .block: "Block " + verb
@@ -32,14 +47,20 @@ struct LogModel {
 
     private var link: (text: String, path: String) {
         switch entry.subject {
+        case .other(let kind, let id):
+            let (noun, path) = Self.others[kind] ?? ("", "")
+            if path.isEmpty, let ocn = OCN(id) { return (request.site.carrier(ocn), "/ocns/\(ocn)") }
+            return (kind == .hook ? "\(noun) \(id)" : noun, path.hasSuffix("/") ? path + id : path)
         case .number(let number):
-            (request.site.configuration.national(number), request.site.numberModel(number)["path"] as? String ?? "")
-        case .customer(let id): (entry.name ?? id.description, "/activity?customer=\(id)")
-        case .block(let block): (block.written, "/blocks/\(block)")
-        case .areaCode(let code): (request.country.written(code), "/area-codes/\(code)")
-        case .carrier(let ocn): (request.site.carrier(ocn), "/ocns/\(ocn)")
-        case .apiKey(let id): (entry.name ?? id, "/keys")
-        case .account(let mail): (entry.name ?? mail.text, "")
+            return (
+                request.site.configuration.national(number), request.site.numberModel(number)["path"] as? String ?? ""
+            )
+        case .customer(let id): return (entry.name ?? id.description, "/activity?customer=\(id)")
+        case .block(let block): return (block.written, "/blocks/\(block)")
+        case .areaCode(let code): return (request.country.written(code), "/area-codes/\(code)")
+        case .carrier(let ocn): return (request.site.carrier(ocn), "/ocns/\(ocn)")
+        case .apiKey(let id): return (entry.name ?? id, "/keys")
+        case .account(let mail): return (entry.name ?? mail.text, "")
         }
     }
 
@@ -47,6 +68,10 @@ struct LogModel {
     private var fields: [TableChange] {
         entry.change.changes.filter { !(HistoryModel.internals + Log.counters).contains($0.field) }
             .map { change in
+                if case .other(.policy, _) = entry.subject, let setting = try? PolicySetting.named(change.field) {
+                    let words: [String?] = [change.old, change.new].map { $0.map { setting.words($0) } }
+                    return TableChange(field: change.field, old: words[0], new: words[1])
+                }
                 guard case .customer = entry.subject, change.field == "reference" else { return change }
                 return TableChange(field: "accountNumber", old: change.old, new: change.new)
             }

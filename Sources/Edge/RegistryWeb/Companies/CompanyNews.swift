@@ -11,13 +11,10 @@ struct CompanyNews: Sendable {
 
     private static let days: Int = 7
 
-    private let log: AdministrationLog
     private let cluster: Cluster
-    private let searches: CountCache<Reader, AdministrationLog.Interventions> = CountCache()
+    private let searches: CountCache<Reader, Log.Interventions> = CountCache()
 
-    init(log: AdministrationLog, cluster: Cluster) {
-        (self.log, self.cluster) = (log, cluster)
-    }
+    init(cluster: Cluster) { self.cluster = cluster }
 
     /// What is wrong with the sealing of an administrator's company, or `nil` if nothing is.
     func sealingAlert(_ caller: Caller, _ request: PageRequest) -> String? {
@@ -54,13 +51,11 @@ struct CompanyNews: Sendable {
             Reader(company: company, role: caller.role, ocn: caller.ocn),
             now: request.now
         ) {
-            await log.interventions(since: start, for: caller)
+            await request.site.log.interventions(since: start, for: caller)
         }
         let companies = found.latest.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map { company, time -> Model in
             ["company": company, "latest": request.site.timeModel(time)]
         }
-        return [
-            "intervening": companies, "isPartlyChecked": found.isPartial, "href": "/administration?days=\(Self.days)",
-        ]
+        return ["intervening": companies, "isPartlyChecked": found.isPartial, "href": ActivityPages.administration]
     }
 }

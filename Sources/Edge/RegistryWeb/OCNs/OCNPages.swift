@@ -161,7 +161,7 @@ struct OCNPages: Sendable {
             model["desk"] = CarrierContactsForm.model(record, request)
         }
         if let caller = request.caller, request.may(.readHistory, .init(ocn: ocn)),
-            let history = try? await ocns.history(of: ocn, caller: caller)
+            let history = try? await request.site.log.history(of: .carrier(ocn), caller: caller)
         {
             model["history"] = HistoryModel.make(history, request.site, limit: 12)
             model["chain"] = HistoryModel.chain(history)

@@ -9,7 +9,6 @@ import RegistryHTTP
 /// Runs the bulk orders of other pages, and shows their progress at `/orders/{id}`.
 struct OrderPages: Sendable {
     let orders: Orders
-    let log: Log
 
     static let shownResults = 200
 
@@ -92,7 +91,7 @@ struct OrderPages: Sendable {
         if let id = job.carriedOut.undone {
             var query = LogQuery(limit: 1)
             query.job = id.text
-            let entry: LogEntry? = try? await log.list(query, caller: request.person()).items.first
+            let entry: LogEntry? = try? await request.site.log.list(query, caller: request.person()).items.first
             model["undoes"] = entry.map { LogModel($0, request).origin }
         }
         if JobSummary(job).isUndoable { model["undo"] = Self.undoPath(job.requestID) }

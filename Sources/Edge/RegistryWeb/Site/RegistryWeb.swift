@@ -33,7 +33,7 @@ public enum RegistryWeb {
         )
         let profile = ProfilePages(sessions: registry.sessions, accounts: registry.accounts)
         let company = CompanyLogInPages(sessions: registry.sessions)
-        let orders = OrderPages(orders: registry.orders, log: registry.log)
+        let orders = OrderPages(orders: registry.orders)
         let port = PortPage(numbers: registry.numbers, portOrders: registry.portOrders, queue: registry.portQueue)
         let search = SiteSearch(
             freeNumbers: registry.freeNumbers,
@@ -63,7 +63,7 @@ public enum RegistryWeb {
                 hooks: registry.hooks,
                 changes: registry.changes,
                 blocks: registry.blocks,
-                companies: CompanyNews(log: registry.administration, cluster: registry.cluster)
+                companies: CompanyNews(cluster: registry.cluster)
             ).routes,
             PasskeyPages(sessions: registry.sessions, profile: profile).routes,
             ProgramPages(sessions: registry.sessions).routes,
@@ -116,7 +116,6 @@ public enum RegistryWeb {
             ClusterPages(changes: registry.changes, nodes: registry.nodes, forks: registry.forks).routes,
             PolicyPages(policies: registry.policies, dryRun: registry.dryRun().policies).routes,
             CompanyPages(companies: registry.companies, proposals: registry.proposals).routes,
-            AdministrationPages(log: registry.administration).routes,
             MessagePages(messages: registry.messages).routes,
             OutboxPages(messages: registry.messages).routes,
             ExperimentPages(numbers: registry.numbers, freeNumbers: registry.freeNumbers).routes,

@@ -26,6 +26,7 @@ package final class Site: Sendable {
     let customers: Customers
     /// Previews the numbers on the page of a background job.
     let orders: Orders
+    let log: Log
     /// Tells the demo's checklist which nodes are reachable.
     let changes: Changes
     let configuration: WebConfiguration
@@ -46,7 +47,7 @@ package final class Site: Sendable {
         certificates = registry.certificates
         blockRequests = registry.blockRequests
         customers = registry.customers
-        orders = registry.orders
+        (orders, log) = (registry.orders, registry.log)
         changes = registry.changes
         self.configuration = configuration
         templates = configuration.templates ?? TemplateLibrary()

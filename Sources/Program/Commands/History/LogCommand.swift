@@ -35,6 +35,9 @@ struct LogCommand: AsyncParsableCommand {
     )
     var record: String?
 
+    @Flag(help: "List only what system administrators changed.")
+    var administrators: Bool = false
+
     @Option(help: ArgumentHelp("Filter by carrier.", valueName: "ocn"))
     var ocn: String?
 
@@ -51,6 +54,7 @@ struct LogCommand: AsyncParsableCommand {
         try await list.run(\.log.list, id: "record", columns: columns) {
             ($0.author, $0.job, $0.customer, $0.record) = (author, job, customer, record)
             ($0[text: \.ocn], $0[text: \.since], $0[text: \.until]) = (ocn, since, until)
+            $0.administrators = administrators
         } flattening: { entry in
             .object(zip(columns, entry.cells).map { .init($0, .string($1)) })
         }

@@ -2,6 +2,7 @@ import ArgumentParser
 import Formats
 import Foundation
 import RegistryClient
+import Synchronization
 
 /// Options shared by commands that connect to a cluster.
 package struct ClientOptions: ParsableArguments, Sendable {
