@@ -17,6 +17,8 @@ enum LogRow {
     static let carrierEnd: Int = 9
     static let streamEnd: Int = 11
     static let administrator: UInt16 = 0x8000
+    /// In place of a carrier: the versions of administrators' jobs that may have taken a record from one.
+    static let takenByJob: UInt32 = 1
 
     /// The operations with which an administrator can take a number from a carrier that the version doesn't name.
     private static let takings: [Operation?] = [.handOverNumber, .reversePort, .takeOverNumber, .resolveFork]
@@ -55,7 +57,7 @@ enum LogRow {
         case .apiKey: carrier = APIKeyRecord(content: version.content)?.ocn?.packed ?? 0
         case .account:
             guard stamp.operation != .logIn, let account = AccountRecord(content: version.content) else { return }
-            (name, carrier) = (alias(of: account), account.ocn?.packed ?? 0)
+            (name, carrier, second) = (alias(of: account), account.ocn?.packed ?? 0, 0)
         case .hook where !stamp.isByNode: carrier = HookRecord(content: version.content)?.ocn?.packed ?? 0
         case .ocn, .certificate, .identityProvider, .fieldCatalog:
             guard kind == .ocn || !stamp.isByNode else { return }
@@ -74,6 +76,10 @@ enum LogRow {
         }
         withUnsafeBytes(of: job.digest.bigEndian) { row(carrier, author, job.start, 0, $0, body) }
         JobRecords.row(job, carrier: carrier, name).withUnsafeBytes(body)
+        guard isAct, version.number > 1, kind == .block || kind == .number && (carrier == 0 || second == 0) else {
+            return
+        }
+        name.withBytes { row(takenByJob, author, stamp.time, version.number, UnsafeRawBufferPointer($0), body) }
     }
 
     static func author(_ digest: UInt32) -> UInt16 {

@@ -53,9 +53,14 @@ struct Acts {
             hash: version.hash,
             base: version.base,
             erasure: HistoryErasure(version),
-            actorName: records.name(ofActor: author.actor, for: reader)
+            actorName: records.name(ofActor: author.actor, for: reader),
+            portOutcome: (new as? NumberRecord).flatMap { PortOutcome(of: $0) }
         )
-        return Act(entry: LogEntry(subject: facts.subject, change: change, name: facts.name), overridden: overridden)
+        let company: String? = new.provenance.isByAdministrator ? records.company(ofAuthor: new.provenance) : nil
+        return Act(
+            entry: LogEntry(subject: facts.subject, change: change, name: facts.name, company: company),
+            overridden: overridden
+        )
     }
 
     private func facts(_ key: RegisterKey, from old: (any StoredRecord)?, to new: any StoredRecord) async -> Facts? {
@@ -101,7 +106,8 @@ struct Acts {
             return Facts(subject: .other(.membership, "\(next.epoch)"), isPublic: true, name: event.summary)
         case let new as CarrierCertificate: return of(.certificate, new.ocn, changes(old as? CarrierCertificate, new))
         case let new as IdentityProviderRecord:
-            return of(.identityProvider, new.ocn, changes(old as? IdentityProviderRecord, new))
+            let denial = records.denial(of: .manageIdentityProvider, caller: reader, resource: .init(ocn: new.ocn))
+            return of(.identityProvider, new.ocn, denial == nil ? changes(old as? IdentityProviderRecord, new) : [])
         case let new as CustomerRecord: return of(.customer, new.id.ocn)
         case let new as APIKeyRecord: return new.ocn.map { of(.apiKey, $0) }
         case let new as AccountRecord: return new.ocn.map { of(.account, $0, after: (old as? AccountRecord)?.ocn) }

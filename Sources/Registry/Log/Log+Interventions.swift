@@ -15,9 +15,10 @@ extension Log {
             let own = charter.company(of: caller).flatMap({ charter[$0] })
         else { return found }
         let (carriers, budget) = (caller.carrier.map { [$0] } ?? own.carriers, records.limits.administrationBudget)
+        // An author may since have become a carrier's clerk.
         let staff: [Caller] =
             records.tables.apiKeys.map(\.record.caller).filter(\.role.isForAllCarriers)
-            + records.tables.accounts.all(in: .withoutCarrier).map(\.record.caller)
+            + records.tables.accounts.all(in: .staff(nil)).map(\.record.caller)
         for case (let company?, let authors) in Dictionary(grouping: staff, by: charter.company(of:))
         where company != own.name {
             // Each has a budget, so that what a company does for itself can't hide what it does to another's carriers.
@@ -46,9 +47,8 @@ extension Log {
         for (position, _) in places where position.version > 0 {
             for key in keys(at: position) {
                 guard let act = await acts(for: reader).act(key, version: position.version) else { continue }
-                let author: Provenance = act.entry.change.provenance
-                if act.overridden.contains(where: carriers.contains), records.company(ofAuthor: author) == company {
-                    return author.time
+                if act.entry.company == company, act.overridden.contains(where: carriers.contains) {
+                    return position.time
                 }
             }
         }

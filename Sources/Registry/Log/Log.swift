@@ -51,6 +51,9 @@ package struct Log: Sendable {
             return await numbers.portOut(key, version: version, for: caller)
         }
         var entry = LogEntry(subject: subject, change: change)
+        if change.provenance.isByAdministrator, records.tables.companies.isShared {
+            entry.company = await acts(for: caller).act(key, version: version)?.entry.company
+        }
         switch subject {
         case .number: return entry
         case .customer(let id): entry.name = numbers.customers.known(id, caller: caller)?.name

@@ -38,6 +38,8 @@ package struct LogEntry: Sendable {
     /// The name of a customer, API key or account, or what a new membership changed.
     package internal(set) var name: String?
     package internal(set) var job: Job?
+    /// The member company of the administrator who made the change.
+    package internal(set) var company: String?
 }
 
 /// The filters of the log, all of which an entry must match.
@@ -90,7 +92,7 @@ extension LogEntry.Subject {
         }
     }
 
-    /// The kind of record, and the text by which the filter `record` names it.
+    /// The kind of record, and its ID. Except for `other`, the filter `record` takes that.
     package var parts: (kind: String, id: String) {
         switch self {
         case .number(let number): ("number", number.description)

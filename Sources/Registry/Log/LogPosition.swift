@@ -18,6 +18,8 @@ struct LogPosition: Comparable, Sendable {
     }
 
     var day: [UInt8] { Array(bytes[..<4]) }
+    /// The time and version.
+    var moment: [UInt8] { Array(bytes[..<12]) }
     /// What follows the stream in a row.
     var rest: ArraySlice<UInt8> { bytes[4...] }
     /// 0 for a job.

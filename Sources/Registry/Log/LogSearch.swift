@@ -78,7 +78,7 @@ struct LogSearch {
             throw .invalid(
                 "customer",
                 value: error.value,
-                rule: "must be the ID, account number or name of one customer"
+                rule: "matches no customer, or several; give an account number or ID"
             )
         }
     }
@@ -115,7 +115,7 @@ struct LogSearch {
             return (await entries(found), rows.count > count ? rows[count - 1] : nil)
         }
         // What administrators did to shared records, and took from a carrier, is in the stream of no carrier.
-        let shared: [UInt32] = query.isForAdministrators && reader.ocn != nil ? [0] : []
+        let shared: [UInt32] = query.isForAdministrators && reader.ocn != nil ? [0, LogRow.takenByJob] : []
         let streams = LogStreams(
             query.ocn.map { shared + [$0.packed] },
             actors?.sorted(),
@@ -123,10 +123,17 @@ struct LogSearch {
             since: query.since,
             reader
         )
-        let places = await records.registers.reading { streams.places(after: last, count: count + 1, in: $0) }
+        // The last place can be a record that the reader may not know of. So a cursor doesn't name it, but counts the
+        // places with its time and version.
+        let (moment, passed) = (LogPosition(cursor: last.moment), Int(last.name.prefix(2).bigEndianValue))
+        let places = await records.registers.reading {
+            streams.places(after: moment, count: passed + count + 1, in: $0)
+        }
         var entries: [LogEntry] = []
-        for place in places.prefix(count) { entries += await self.entries(at: place) }
-        return (entries, places.count > count ? places[count - 1].position.bytes : nil)
+        for place in places.dropFirst(passed).prefix(count) { entries += await self.entries(at: place) }
+        guard places.count > passed + count else { return (entries, nil) }
+        let end: [UInt8] = places[passed + count - 1].position.moment
+        return (entries, end + UInt16(clamping: places.dropLast().count { $0.position.moment == end }).bigEndianBytes)
     }
 
     private func entries(at place: LogStreams.Place) async -> [LogEntry] {
@@ -166,7 +173,8 @@ struct LogSearch {
             // The author is compared as the reader sees it, so a filter reveals none that is withheld.
             guard var entry = await log.entry(key, version: position.version, for: reader),
                 actors?.contains(entry.change.provenance.actor) != false,
-                !query.isForAdministrators || entry.change.provenance.role == .systemAdministrator
+                !query.isForAdministrators || entry.change.provenance.isByAdministrator
+                    || RegisterKeys.kind(of: key) == .membershipAuthor
             else { continue }
             if let mark, jobs[mark] == nil {
                 let summary: JobSummary? = await log.orders.summary(of: mark, reader)

@@ -32,8 +32,8 @@ struct LogStreams: Sendable {
             let limit: LogPosition = found.count < count ? end : found[count - 1].position
             guard !limit.day.lexicographicallyPrecedes(day.dropFirst()) else { break }
             let holder = UInt32(stream[LogRow.dayEnd..<LogRow.carrierEnd].bigEndianValue)
-            if let carriers, !carriers.contains(holder) {
-                _ = walk.advance(to: day + (carriers.first { $0 > holder }?.bigEndianBytes ?? [0xff]))
+            guard carriers?.contains(holder) ?? (holder != LogRow.takenByJob) else {
+                _ = walk.advance(to: day + ((carriers ?? [holder + 1]).first { $0 > holder }?.bigEndianBytes ?? [0xff]))
                 continue
             }
             let (ocn, author) = (OCN(packed: holder), UInt16(stream[LogRow.carrierEnd...].bigEndianValue))

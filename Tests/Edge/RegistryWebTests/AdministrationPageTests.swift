@@ -58,6 +58,23 @@ struct AdministrationPageTests {
         #expect(try await web.ask(.get, "/home", as: .carrier).text.contains(warning))
     }
 
+    @Test("A carrier's staff learn the company of an administrator whose address they may not see")
+    func person() async throws {
+        var request = try cluster.gamma.approved
+        request.caller.actor = cluster.gamma.mail.text
+        let number = RegistryFixture.number("\(home)2122200772")
+        _ = try await registry.numbers.allocate(
+            number,
+            to: nil,
+            changes: .none,
+            RegistryFixture.request("own", web.core.verizonCaller)
+        )
+        _ = try await registry.numbers.suspend(number, request)
+        #expect(try await web.ask(.get, "/home", as: .carrier).text.contains(warning))
+        let log = try await web.ask(.get, "/administration?record=\(number.digits)", as: .carrier).text
+        #expect(log.contains(">gamma</small>") && !log.contains(cluster.gamma.mail.text))
+    }
+
     @Test("The log names each act with its old value, but not another member's private ones")
     func acts() async throws {
         try await meddle(with: web.core.telnyxCaller, "2122200771", "beta")

@@ -63,6 +63,24 @@ struct AdministrationLogTests {
         #expect(try await !acts(for: fixture.telnyxCaller).contains { $0.subject == .number(number(1)) })
     }
 
+    @Test("A carrier sees the number that an administrator's job freed, and no cursor names another carrier's")
+    func freedByJob() async throws {
+        for line in 0..<5 {
+            let ocn = line == 4 ? RegistryFixture.verizon : RegistryFixture.telnyx
+            _ = try await registry.numbers.reserve(number(line), for: ocn, request)
+        }
+        let job = request.asJob(since: registry.records.now)
+        for line in 0..<5 { _ = try await registry.numbers.release(number(line), job) }
+        var (query, seen) = (LogQuery(limit: 1), [LogEntry.Subject]())
+        query.isForAdministrators = true
+        repeat {
+            let page = try await registry.log.list(query, caller: fixture.verizonCaller)
+            (seen, query.cursor) = (seen + page.items.map(\.subject), page.next)
+            #expect((page.next?.count ?? 0) <= 28)
+        } while query.cursor != nil
+        #expect(seen.filter { $0.parts.kind == "number" } == [.number(number(4))])
+    }
+
     @Test("A carrier's own webhook is in its log with only the host, and in no other carrier's")
     func webhook() async throws {
         let address = try #require(WebAddress("https://hook.verizon.example/private-token"))

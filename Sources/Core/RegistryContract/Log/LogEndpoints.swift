@@ -31,7 +31,8 @@ extension API {
         public static let shape = Shape(Self())
         public let kind = Member("kind", .text, "Such as number, customer, block, ocn, apiKey, account or hook.")
         public let record = Member("record", .text)
-        public let name = Member("name", optional: .text, "The name of a customer, API key or account.")
+        public let name = Member(
+            "name", optional: .text, "The name of a customer, API key or account, or a new membership's summary.")
         public let change = Member("change", .object(HistoryVersion.self))
         public let job = Member("job", optional: .text, "The value of the filter `job` that lists the job's changes.")
         public let jobKind = Member("jobKind", optional: .text, "The `kind` of a job of yours.")
@@ -42,19 +43,21 @@ extension API {
 }
 
 extension Model<API.LogEntry> {
-    package static let columns: [String] = ["time", "author", "operation", "record", "name", "changes", "job", "file"]
+    package static let columns: [String] = ["time", "author", "operation", "record", "name", "job", "file", "changes"]
 
     /// The entry as a row of a table with those columns.
     package var cells: [String] {
         let (change, job): (Model<API.HistoryVersion>, String?) = (self.change, self.job)
-        let listed = change.changes.filter { !["id", "number", "gusi", "created_at"].contains($0.field) }
+        let listed = change.changes.filter {
+            !["id", "number", "gusi", "created_at", "sessionGeneration"].contains($0.field)
+        }
         let total: String? = self.count.map { (self.isCountExact == false ? "over " : "") + "\($0) records" }
         return [
             change.time.description,
             change.initiator ?? change.actorName.map { "\($0) (\(change.actor))" } ?? change.actor,
             total == nil ? change[text: \.operation] ?? "" : self.jobKind ?? change[text: \.operation] ?? "",
             total ?? self.record, total == nil ? self.name ?? "" : "",
-            total == nil ? listed.map(\.sentence).joined(separator: "; ") : "", job ?? "", self.file ?? "",
+            job ?? "", self.file ?? "", total == nil ? listed.map(\.sentence).joined(separator: "; ") : "",
         ]
     }
 }

@@ -5,8 +5,6 @@ import RegistryHTTP
 
 /// `/activity`: the log of who changed what. `/administration` is the same for what system administrators did.
 struct ActivityPages: Sendable {
-    let log: Log
-
     static let administration: String = "/administration"
     private static let filters: [String] = ["author", "job", "customer", "record", "ocn", "from", "through"]
 
@@ -40,13 +38,14 @@ struct ActivityPages: Sendable {
             try values.read("through", rule) { Timestamp(typed: $0 + " 23:59:59", in: zone)?.adding(milliseconds: 999) }
             ?? .latest
         // Read a page before streaming a file, while a refusal can still be shown as a page.
-        let first: Page<LogEntry, String> = try await log.list(query, caller: caller)
+        let first: Page<LogEntry, String> = try await request.site.log.list(query, caller: caller)
         guard values["format"] != nil else { return await page(first, request) }
         let columns: [String] = ["time", "author", "change", "record", "field", "old", "new", "job", "file"]
         return TableDownload("activity", columns: columns, request).response(from: first) { [query] page in
             var later: LogQuery = query
             later.cursor = page.next
-            let next: Page<LogEntry, String>? = page.next == nil ? nil : try await log.list(later, caller: caller)
+            let next: Page<LogEntry, String>? =
+                page.next == nil ? nil : try await request.site.log.list(later, caller: caller)
             return (page.items.flatMap { LogModel($0, request).lines }, next)
         }
     }

@@ -33,9 +33,8 @@ struct LogModel {
             Operation.eraseData.eventName
                 + (author.source == Provenance.holdOverrideMark ? " despite a legal hold" : "")
         case .other(.membership, _): entry.name?.capitalizedFirst ?? ""
-        case .other(.portOrder, _): event["operation"] as? String ?? ""
+        case .number, .other(.portOrder, _): event["operation"] as? String ?? ""
         case .other(let kind, _): Self.others[kind].map { "\($0.noun) \(verb)" } ?? ""
-        case .number: event["operation"] as? String ?? ""
         case .customer: "Customer " + verb
         case .block: "Block " + verb
         case .areaCode: "Area code " + verb
@@ -66,7 +65,9 @@ struct LogModel {
 
     /// A customer's name is stored in two fields.
     private var fields: [TableChange] {
-        entry.change.changes.filter { !(HistoryModel.internals + Log.counters).contains($0.field) }
+        // A block is changing only until the nodes have confirmed that.
+        let noise: [String] = entry.subject.parts.kind == "block" ? ["block", "status"] : Log.counters
+        return entry.change.changes.filter { !(HistoryModel.internals + noise).contains($0.field) }
             .map { change in
                 if case .other(.policy, _) = entry.subject, let setting = try? PolicySetting.named(change.field) {
                     let words: [String?] = [change.old, change.new].map { $0.map { setting.words($0) } }
@@ -104,6 +105,7 @@ struct LogModel {
         let isNamed: Bool = entry.change.initiator == nil && entry.change.actorName != nil
         row["byAuthor"] = isNamed ? "/activity?author=" + author.actor.percentEncoded : ""
         row["person"] = isNamed && MailAddress(author.actor) != nil ? entry.change.actorName ?? "" : ""
+        row["company"] = entry.company ?? ""
         if let total = entry.job?.total {
             (row["whole"], row["total"]) = (job(undoing: true), total.words("record"))
             return row
@@ -116,7 +118,8 @@ struct LogModel {
 
     /// One line for each field that changed, or for a whole job.
     var lines: [[String]] {
-        let start: [String] = [entry.change.provenance.time.description, event["actor"] as? String ?? ""]
+        let actor: String = (event["actor"] as? String ?? "") + (entry.company.map { " (\($0))" } ?? "")
+        let start: [String] = [entry.change.provenance.time.description, actor]
         let end: [String] = [entry.job?.id ?? "", entry.job?.summary?.file ?? ""]
         if let total = entry.job?.total { return [start + [jobTitle, total.words("record"), "", "", ""] + end] }
         let words = LossWords(request: request)

@@ -67,7 +67,8 @@ struct OrderPages: Sendable {
             ("done", job.counts.done), ("will change", job.counts.possible), ("rejected", job.counts.rejected),
             ("released", job.counts.released), ("outcome unknown", job.counts.unknown),
             (
-                isTrial ? "customers to restore or remove" : "customers restored or removed",
+                (job.customers.done == 1 ? "customer " : "customers ")
+                    + (isTrial ? "to restore or remove" : "restored or removed"),
                 job.customers.done
             ),
             ("customers left alone", job.customers.left),

@@ -79,7 +79,7 @@ public enum RegistryWeb {
             ImportPages(registry: registry)
                 .routes,
             ReportPages(reports: registry.reports).routes,
-            ActivityPages(log: registry.log).routes,
+            ActivityPages().routes,
             DisconnectionPages(reports: registry.reports).routes,
             KeyPages(apiKeys: registry.apiKeys).routes,
             ErasurePages(erasures: registry.erasures, dryRun: registry.dryRun().erasures).routes,

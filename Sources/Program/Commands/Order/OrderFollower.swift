@@ -56,9 +56,13 @@ struct OrderFollower {
         }
     }
 
-    private func end(_ job: Model<API.OrderJob>) async throws {
-        print(job)
-
+    /// A person gets `summary` in place of the fields of a job that ran to its end.
+    func end(_ job: Model<API.OrderJob>, summary: String? = nil) async throws {
+        if let summary, output.format == .table, !output.quiet, [.done, .notDone].contains(job.state) {
+            StandardOutput.write(line: summary)
+        } else {
+            print(job)
+        }
         if [.done, .notDone].contains(job.state), job.total == 0, job.customers == nil, !output.quiet {
             await explainEmptySelection()
         }

@@ -43,11 +43,19 @@ struct OrderUndo: AsyncParsableCommand {
             if confirmation.hasAudience, !dryRun.isOn {
                 let trial: Model<API.OrderJob> = try await follower.wait(for: place(isDryRun: true))
                 Terminal.say("To see what would change, run: e164 log --job \(id)")
-                let lost: String = trial.routes.map { $0.impact.sentences.map { $0 + " " }.joined() } ?? ""
-                question = lost + "Restore \(trial.counts.possible) numbers, and leave \(trial.counts.rejected) alone?"
+                question = Self.summary(of: trial, isTrial: true) + " " + question
             }
             try confirmation.ask(question, unless: dryRun)
-            try await follower.follow(place(isDryRun: dryRun.isOn))
+            let job: Model<API.OrderJob> = try await follower.wait(for: place(isDryRun: dryRun.isOn))
+            try await follower.end(job, summary: Self.summary(of: job, isTrial: dryRun.isOn))
         }
+    }
+
+    private static func summary(of job: Model<API.OrderJob>, isTrial: Bool) -> String {
+        let (verb, counts) = (isTrial ? "to restore" : "restored", job.counts)
+        let numbers: String =
+            "Numbers \(verb): \(isTrial ? counts.possible : counts.done). Left alone: \(counts.rejected)."
+        let customers: [String] = job.customers.map { ["Customers \(verb): \($0.done). Left alone: \($0.left)."] } ?? []
+        return ([numbers] + customers + (isTrial ? job.routes?.impact.sentences ?? [] : [])).joined(separator: " ")
     }
 }
