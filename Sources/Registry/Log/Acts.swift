@@ -128,7 +128,7 @@ struct Acts {
             let isOwn: Bool = isOwnStep(new.provenance, new.gaining, new.losing)
             return Facts(
                 subject: .other(.portOrder, new.id.uuid),
-                carriers: [new.losing ?? new.gaining, new.gaining],
+                carriers: [new.losing, new.gaining],
                 isOwnStep: isOwn
             )
         case let new as PortReversalRecord:
