@@ -1,4 +1,4 @@
-"""Runs the Python section of docs/guides/API.md against a demo node: generates the client, and runs the example with it.
+"""Runs docs/guides/PYTHON.md against a demo node: generates the client, and runs the example with it.
 
 Usage: test_client.py DEMO_JSON. scripts/test-api starts the node and runs this file with the generator on the PATH.
 """
@@ -16,8 +16,7 @@ from pathlib import Path
 
 import httpx
 
-PAGE = (Path(__file__).resolve().parents[2] / "docs/guides/API.md").read_text()
-SECTION = PAGE.split("\n## Python client\n")[1].split("\n## ")[0]
+SECTION = (Path(__file__).resolve().parents[2] / "docs/guides/PYTHON.md").read_text()
 DEMO = json.loads(Path(sys.argv.pop(1)).read_text())
 NODE = DEMO["nodes"][0]["api"]
 

@@ -34,9 +34,9 @@ struct ExampleTests {
         #expect(!text.contains("warning:"), "\(text)")
     }
 
-    @Test("The API page shows the current example")
+    @Test("The manual shows the current example")
     func page() throws {
-        let page = try String(contentsOfFile: Self.root + "/docs/guides/API.md", encoding: .utf8)
+        let page = try String(contentsOfFile: Self.root + "/docs/guides/SWIFT.md", encoding: .utf8)
         let example = try String(contentsOfFile: Self.source, encoding: .utf8)
         #expect(page.contains("```swift\n" + example + "```"))
     }

@@ -30,10 +30,9 @@ struct ConfirmationTests {
 
     /// The commands in the manual's table of commands that ask first.
     private static func documented() throws -> Set<String> {
-        let page = try String(contentsOfFile: RepositoryFile.path("docs/concepts/RULES.md"), encoding: .utf8)
-        let section = try #require(page.components(separatedBy: "## Previews and confirmations").dropFirst().first)
+        let page = try String(contentsOfFile: RepositoryFile.path("docs/reference/CONFIRMATIONS.md"), encoding: .utf8)
         var commands: Set<String> = []
-        for row in section.split(separator: "\n") where row.hasPrefix("| `") {
+        for row in page.split(separator: "\n") where row.hasPrefix("| `") {
             let names = row.matches(of: /`([a-z][a-z -]*)`/).map { String($0.1) }
             commands.formUnion(names.dropFirst().map { names[0] + " " + $0 })
         }

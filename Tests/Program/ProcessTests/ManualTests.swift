@@ -9,7 +9,7 @@ struct ManualTests {
     struct Page: CustomTestStringConvertible, Sendable {
         let file: String
         /// Whether the page assumes a running demo. Otherwise its commands create what they need.
-        var hasDemo: Bool { ManualTests.withDemo.contains(name) }
+        var hasDemo: Bool { !file.contains(/docs\/(internals|operating)/) && !ManualTests.withoutDemo.contains(name) }
         /// Whether the page shows only parts of lines, with `...` for any text, instead of real output.
         var hasWildcards: Bool { ["README", "ERASURE", "PERFORMANCE"].contains(name) }
         private var name: String { URL(fileURLWithPath: file).deletingPathExtension().lastPathComponent }
@@ -30,9 +30,8 @@ struct ManualTests {
             }
     }
 
-    private static let withDemo: Set<String> = [
-        "ACCOUNTS", "ADMINISTRATOR", "API", "CARRIER", "ERASURE", "EVERY-COMMAND", "FIELDS", "FILES", "GUIDE", "HTTP",
-        "LOGINS", "MERGERS", "PORTING", "ROUTE-SERVER", "ROUTES", "SCOPES", "SWITCHES",
+    private static let withoutDemo: Set<String> = [
+        "BUILDING", "CLUSTER", "COUNTRIES", "DOCKER", "LOCAL-CLUSTER", "NODE-FILE", "PLAN-FILES", "README",
     ]
 
     /// The prefixes of the commands that are not run here, with the reasons.

@@ -29,16 +29,32 @@ struct TextTests {
         }
     }
 
-    @Test("Markdown links resolve")
+    @Test("Markdown links resolve, also to headings")
     func linksResolve() throws {
-        for file in Tree.pages {
-            let folder = Tree.root.appendingPathComponent(file).deletingLastPathComponent()
-            for link in try Tree.text(file).matches(of: /\]\(([^)#]+)(#[^)]*)?\)/).map({ String($0.1) }) {
-                guard !link.contains("://"), !link.hasPrefix("mailto:") else { continue }
-                let target = folder.appendingPathComponent(link).path
-                #expect(FileManager.default.fileExists(atPath: target), "\(file) links to \(link)")
+        var anchors: [URL: Set<String>] = [:]
+        for file in Tree.pages + Tree.files("Tests/Manual", ending: ".md") + ["packaging/README.md"] {
+            let page = Tree.root.appendingPathComponent(file)
+            for link in try Tree.text(file).matches(of: /\]\(([^)#]*)(?:#([^)]*))?\)/) {
+                guard !link.1.contains("://"), !link.1.hasPrefix("mailto:") else { continue }
+                let target =
+                    link.1.isEmpty ? page : page.deletingLastPathComponent().appending(path: link.1).standardized
+                #expect(FileManager.default.fileExists(atPath: target.path), "\(file) links to \(link.1)")
+                guard let anchor = link.2, let text = try? String(contentsOf: target, encoding: .utf8) else { continue }
+                if anchors[target] == nil { anchors[target] = Self.anchors(in: text) }
+                let isThere = anchors[target]?.contains(String(anchor)) == true
+                #expect(isThere, "\(file) links to \(link.1)#\(anchor)")
             }
         }
+    }
+
+    /// The headings as GitHub names them in links.
+    private static func anchors(in text: String) -> Set<String> {
+        Set(
+            text.split(separator: "\n").filter { $0.hasPrefix("#") }.map { heading in
+                let title = heading.drop { $0 == "#" || $0 == " " }.lowercased().replacing(" ", with: "-")
+                return title.filter { $0.isLetter || $0.isNumber || "-_".contains($0) }
+            }
+        )
     }
 
     @Test("No path from a developer's machine appears in the tree")

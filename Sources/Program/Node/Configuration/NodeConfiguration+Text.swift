@@ -42,7 +42,7 @@ extension NodeConfiguration {
 
             # The nodes of this epoch, the same list on every node. A majority of the voters decides. When the membership
             # changes, the new list is stored in the data directory and this one is ignored. To give members new
-            # addresses, use 'moved'. See docs/operating/OPERATIONS.md.
+            # addresses, use 'moved'. See docs/operating/NODES.md.
             members:
 
             """
@@ -138,7 +138,7 @@ extension NodeConfiguration {
             # The OCN of the carrier that runs this node. New subscribers can get a number from it in the console.
             \(registrar.map { "registrar: \"\($0)\"" } ?? "#registrar: \"9104\"")
 
-            # The Unix socket where PowerDNS sends ENUM queries. See docs/guides/SWITCHES.md.
+            # The Unix socket where PowerDNS sends ENUM queries. See docs/guides/DNSSEC.md.
             \(self.enum.map { "enum: {socket: \"\($0.socket)\"}" } ?? "#enum: {socket: /run/e164/enum.sock}")
 
             # A public whois service that reports which carrier holds a number.

@@ -3,7 +3,7 @@ import Numbering
 
 /// A mirror that has caught up says what `GET` says.
 extension Oracle {
-    /// The values that docs/guides/API.md lists as not being part of a number's version.
+    /// The values that docs/guides/CHANGE-FEED.md lists as not being part of a number's version.
     private static let unversioned: Set = ["assignee", "block_holder", "certificate.status", "certificate.url"]
 
     func compare(mirrored: JSONValue?, with read: JSONValue, _ number: String) {
