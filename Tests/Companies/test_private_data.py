@@ -1,4 +1,4 @@
-"""Follows "Private data" in docs/operating/COMPANIES.md with real nodes."""
+"""Follows docs/operating/PRIVATE-DATA.md with real nodes."""
 
 import datetime
 import json
