@@ -25,7 +25,10 @@ struct NodeMetrics: Sendable {
             // Read files on the thread pool so that no request is blocked.
             let (free, stored, resident, lastBackup) =
                 (try? await NIOThreadPool.singleton.runIfActive { [self] in
-                    (DiskSpace.freeBytes(at: data), Directory.size(ofTree: data), residentBytes, backups?.scheduled.last)
+                    (
+                        DiskSpace.freeBytes(at: data), Directory.size(ofTree: data), residentBytes,
+                        backups?.scheduled.last
+                    )
                 }) ?? (nil, nil, nil, nil)
             let gauges: [(name: String, help: String, value: UInt64?)] = [
                 (
