@@ -6,38 +6,40 @@ struct ThreatModelTests {
     /// The tests of each claim in the column "Cannot do": a file under `Tests`, and then the names of its functions.
     static let tests: [String: [String]] = [
         "Create a subscriber account for a number in service": [
-            "RegistryAPITests/ThreatTests.swift signUp", "RegistryAPITests/SubscriberAccountTests.swift noAccount",
+            "RegistryAPITests/ThreatTests.swift signUp",
+            "RegistryAPITests/Access/SubscriberAccountTests.swift noAccount",
         ],
-        "see a former holder's data": ["RegistryAPITests/PrivacyTests.swift formerSubscriber"],
-        "block a carrier's changes": ["RegistryAPITests/IdempotencyTests.swift strangers"],
+        "see a former holder's data": ["RegistryAPITests/Store/PrivacyTests.swift formerSubscriber"],
+        "block a carrier's changes": ["RegistryAPITests/Store/IdempotencyTests.swift strangers"],
         "Take a number that has no subscriber account": [
-            "RegistryAPITests/SubscriberAccountTests.swift noAccount storedCode"
+            "RegistryAPITests/Access/SubscriberAccountTests.swift noAccount storedCode"
         ],
         "port or remove a contact without notices to the owner's contacts and carrier": [
             "RegistryAPITests/ThreatTests.swift portAfterReset"
         ],
         "See the carrier's notes, other owners' numbers or a port's details": [
-            "RegistryAPITests/ThreatTests.swift privateData", "RegistryAPITests/PrivacyTests.swift portOrder",
+            "RegistryAPITests/ThreatTests.swift privateData", "RegistryAPITests/Store/PrivacyTests.swift portOrder",
         ],
         "keep any credential after a change of owner": [
-            "RegistryAPITests/OwnershipTests.swift customerChange subscriberChange",
-            "RegistryAPITests/ClassificationTests.swift credentials",
+            "RegistryAPITests/Numbers/OwnershipTests.swift customerChange subscriberChange",
+            "RegistryAPITests/Store/ClassificationTests.swift credentials",
         ],
         "See your customers, notes, subscribers' contacts or staff": [
-            "RegistryAPITests/ThreatTests.swift privateData", "RegistryAPITests/AccountTests.swift administration",
-            "RegistryAPITests/PrivacyTests.swift authors",
+            "RegistryAPITests/ThreatTests.swift privateData",
+            "RegistryAPITests/Access/AccountTests.swift administration",
+            "RegistryAPITests/Store/PrivacyTests.swift authors",
         ],
         "port a locked number": [
-            "NumberingTests/PortingTests.swift obstacles",
-            "RegistryAPITests/OwnershipTests.swift lockAfterCancellation",
+            "NumberingTests/Ports/PortingTests.swift obstacles",
+            "RegistryAPITests/Numbers/OwnershipTests.swift lockAfterCancellation",
         ],
-        "Unlock a number that its subscriber has locked": ["NumberingTests/LifeCycleCommandTests.swift locks"],
+        "Unlock a number that its subscriber has locked": ["NumberingTests/Numbers/LifeCycleCommandTests.swift locks"],
         "reject a port without a permitted cause": [
-            "NumberingTests/PortingTests.swift causes", "RegistryAPITests/PortTests.swift inbox",
+            "NumberingTests/Ports/PortingTests.swift causes", "RegistryAPITests/Ports/PortTests.swift inbox",
         ],
         "See customers, contacts or port details": [
             "RegistryAPITests/ThreatTests.swift privateData",
-            "RegistryAPITests/PrivacyTests.swift portOrder carrierContacts",
+            "RegistryAPITests/Store/PrivacyTests.swift portOrder carrierContacts",
         ],
         "Read a password, PIN or API key": [
             "RegistryAPITests/PrototypeDefectTests.swift secrets", "ProcessTests/SecretsTests.swift everywhere",
@@ -47,7 +49,8 @@ struct ThreatModelTests {
             "RefereeTests.swift refused transfer imposed",
         ],
         "read another member's sealed data, or confirm a guess at it": [
-            "RegistryModelTests/Companies/RivalDiskTests.swift sealed", "RegistryTests/BlindedDigestTests.swift keyed",
+            "RegistryModelTests/Companies/RivalDiskTests.swift sealed",
+            "RegistryTests/Cluster/BlindedDigestTests.swift keyed",
         ],
         "change the members or add an administrator": [
             "RegistryModelTests/Companies/CompanyModelTests.swift oneCompany"
@@ -56,13 +59,14 @@ struct ThreatModelTests {
             "RegistryModelTests/Companies/CompanyModelTests.swift oneCompany"
         ],
         "get another member company's codes or single sign-on through its own node": [
-            "RegistryTests/CustodyTests.swift administratorReset invitation subscriber singleSignOn"
+            "RegistryTests/Cluster/CustodyTests.swift administratorReset invitation subscriber singleSignOn"
         ],
         "block two or more others by vanishing": [
-            "RegistryTests/CompanyTests.swift vanished", "Companies/test_companies.py test_found_admit_and_replace",
+            "RegistryTests/Cluster/CompanyTests.swift vanished",
+            "Companies/test_companies.py test_found_admit_and_replace",
         ],
         "Recover a generated PIN, API key or session token from its hash": [
-            "RegistryTests/StoredSecretTests.swift generated"
+            "RegistryTests/Access/StoredSecretTests.swift generated"
         ],
         "Use the key after the CA was changed": [
             "PeerTransportTests/RefusalTests.swift formerAuthority", "NodeTests/ClusterCertificatesTests.swift newKey",
@@ -71,8 +75,9 @@ struct ThreatModelTests {
             "Companies/test_companies.py test_found_admit_and_replace ca_key_cannot_pose_as_a_member"
         ],
         "Act on the running cluster without a credential": [
-            "RegistryAPITests/AccessTests.swift unauthorised", "RegistryTests/StoredSecretTests.swift generated",
-            "RegistryTests/RecoveryTests.swift refusal", "ProcessTests/BackupTests.swift backUpAndRestore",
+            "RegistryAPITests/Access/AccessTests.swift unauthorised",
+            "RegistryTests/Access/StoredSecretTests.swift generated",
+            "RegistryTests/Access/RecoveryTests.swift refusal", "ProcessTests/BackupTests.swift backUpAndRestore",
         ],
     ]
 
