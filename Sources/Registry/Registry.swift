@@ -54,6 +54,11 @@ public final class Registry: Sendable {
     private let secrets: Secrets
     private let handover: Handover
 
+    /// The checks that every command passes. If several refuse it, the first one gives the reason.
+    private static let guards: [any WriteGuard] = [
+        RouteGuard.Entry(), BoundaryGuard(), SealingGuard(), ClockGuard(), ForkGuard(),
+    ]
+
     /// Creates a registry on top of a node's `registers`.
     ///
     /// `policy` is the node's own, which applies until the cluster has decided one. `audit` runs anti-entropy
@@ -80,12 +85,16 @@ public final class Registry: Sendable {
         hasher: PasswordHasher = PasswordHasher(),
         logger: Logger? = nil
     ) {
+        let (tables, forks) = (ReferenceData(policy: policy), ForkTable())
         self.init(
             records: Records(
-                registers: registers,
+                registers: SealedRegisters(registers, keyring: keyring, tables: tables, forks: forks),
+                stored: registers,
+                guards: Self.guards,
                 keyring: keyring,
+                forks: forks,
                 programs: programs,
-                tables: ReferenceData(policy: policy),
+                tables: tables,
                 limits: limits,
                 identifiers: identifiers,
                 clock: clock

@@ -220,6 +220,9 @@ public enum RegisterKeys {
     public static let restorePrefix = "z"
     package static let restoreSourcePrefix: String = "z-"
     package static let routeClaimPrefix = "yr"
+    package static let jobPrefix: String = "j"
+
+    package static func isJob(_ key: RegisterKey) -> Bool { key.kindByte == jobPrefix.utf8.first }
 
     /// The key prefix of all records of a kind.
     public static func prefix(_ kind: RegisterKind) -> String { kind.rawValue }

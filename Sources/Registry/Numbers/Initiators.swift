@@ -90,8 +90,3 @@ extension PortRecord {
         return isTaken(in: self) && !(former.map(isTaken) ?? false)
     }
 }
-
-extension Provenance {
-    /// Whether a node wrote the version as part of its own work.
-    package var isByNode: Bool { actor.hasPrefix("node:") }
-}

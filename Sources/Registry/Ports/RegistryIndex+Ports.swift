@@ -30,15 +30,6 @@ extension RegistryIndex {
         return prefix.bytes + [isEnded ? ended : open] + (ocn.map { Array($0.description.utf8) } ?? [])
     }
 
-    /// If one of `carriers` follows the prefix in a row of ports or port orders, returns a position after all of its rows.
-    static func end(of carriers: Set<OCN>, at row: [UInt8], under prefix: [UInt8]) -> [UInt8]? {
-        let code = row.dropFirst(prefix.count).prefix(4)
-        guard !carriers.isEmpty, let ocn = OCN(String(decoding: code, as: UTF8.self)), carriers.contains(ocn) else {
-            return nil
-        }
-        return prefix + Array(code) + [UInt8(ascii: "~")]
-    }
-
     /// The row prefix for ports with a pending time-based transition.
     static let timedPorts = IndexPrefix.timedPort.bytes
 

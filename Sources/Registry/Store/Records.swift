@@ -13,7 +13,7 @@ public final class Records: Sendable {
     public let identifiers: IdentifierSource
 
     package let registers: any Registers
-    /// The registers below `SealedRegisters`, for work that needs the stored bytes or no private value.
+    /// The registers without the opening of sealed values, for work that needs the stored bytes or no private value.
     let stored: any Registers
     package let keyring: Keyring
     let roster: Roster
@@ -22,7 +22,9 @@ public final class Records: Sendable {
     package let restores: Restores
     /// The commands in progress, which deactivations wait for.
     let inFlight = CommandsInFlight()
-    let routeClaimsInUse: RouteClaims.InUse = RouteClaims.InUse()
+    let routeClaimsInUse: ClaimsInUse = ClaimsInUse()
+    /// What every command must pass, in order.
+    let guards: [any WriteGuard]
     let majority: MajorityReads
     let clock: @Sendable () -> Timestamp
     /// Whether this is a dry run, which must not update `tables`.
@@ -31,18 +33,21 @@ public final class Records: Sendable {
     /// Creates the record layer. `clock` supplies the time that the node uses for decisions.
     init(
         registers: any Registers,
+        stored: any Registers,
+        guards: [any WriteGuard],
         keyring: Keyring,
+        forks: ForkTable,
         programs: any NodePrograms,
         tables: ReferenceData,
         limits: RegistryLimits,
         identifiers: IdentifierSource,
         clock: @escaping @Sendable () -> Timestamp
     ) {
-        forks = ForkTable()
-        self.registers = SealedRegisters(registers, keyring: keyring, tables: tables, forks: forks)
-        stored = registers
+        (self.registers, self.stored) = (registers, stored)
+        self.guards = guards
         self.keyring = keyring
-        roster = Roster(registers: registers, programs: programs)
+        self.forks = forks
+        roster = Roster(registers: stored, programs: programs)
         newerData = NewerData()
         restores = Restores()
         self.tables = tables
@@ -57,6 +62,7 @@ public final class Records: Sendable {
     init(forDryRunsOf records: Records, opensValues: Bool = true) {
         registers = DryRunRegisters(opensValues ? records.registers : records.stored)
         stored = DryRunRegisters(records.stored)
+        guards = records.guards
         keyring = records.keyring
         roster = records.roster
         newerData = records.newerData

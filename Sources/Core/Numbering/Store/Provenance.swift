@@ -46,3 +46,10 @@ package struct Provenance: Hashable, Sendable {
         self.source = source
     }
 }
+
+extension Provenance {
+    /// Whether a node made the change on its own, such as completing a port that was due.
+    package var isByNode: Bool { actor.hasPrefix("node:") }
+
+    package var isByAdministrator: Bool { role == .systemAdministrator && !isByNode }
+}

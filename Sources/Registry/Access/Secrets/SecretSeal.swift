@@ -60,3 +60,16 @@ struct SecretSeal: Sendable {
         return SymmetricKey(data: accepted.version.content)
     }
 }
+
+extension Records {
+    /// Derives 32 bytes from the key of a carrier's company. Without one, it uses the cluster's, which is on every disk.
+    func secret(for purpose: String, of carrier: OCN) async throws(RequestFailure) -> [UInt8] {
+        guard let holder = tables.companies.keys?.holder(of: carrier) else {
+            return try await SecretSeal(records: self).bytes(for: purpose)
+        }
+        guard let key = keyring.key(between: holder.key, and: holder.key) else {
+            throw .rejected(.sealed(company: holder.company))
+        }
+        return key.code(for: Array(purpose.utf8))
+    }
+}

@@ -1,6 +1,7 @@
 import Numbering
 import Paxos
 import Replication
+import Wire
 
 /// How a carrier has mapped the columns and values of files with certain headings.
 package struct KeptMapping: Hashable, Sendable {
@@ -46,7 +47,7 @@ extension Orders {
     }
 
     private static func mappingKey(_ caller: Caller) -> RegisterKey {
-        RegisterKey(OrderJob.keyPrefix + Hexadecimal.hash("mappings \(JobSummary.owner(caller))", bytes: 16))
+        RegisterKey(RegisterKeys.jobPrefix + Hexadecimal.hash("mappings \(JobSummary.owner(caller))", bytes: 16))
     }
 
     private static func mappings(in version: Version?) -> [KeptMapping] {

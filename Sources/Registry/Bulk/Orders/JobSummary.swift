@@ -1,5 +1,6 @@
 import Numbering
 import Replication
+import Wire
 
 /// An entry in the list of jobs: a background order, an order that ran while its client waited, or an import.
 ///
@@ -53,7 +54,7 @@ public struct JobSummary: Equatable, Sendable {
     var key: RegisterKey { Self.key(id, kind: kind, owner: owner) }
 
     static func key(_ id: RequestID, kind: String, owner: String) -> RegisterKey {
-        RegisterKey(OrderJob.keyPrefix + Hexadecimal.hash("summary \(owner) \(kind) \(id)", bytes: 16))
+        RegisterKey(RegisterKeys.jobPrefix + Hexadecimal.hash("summary \(owner) \(kind) \(id)", bytes: 16))
     }
 
     package var importKind: ImportKind? { ImportKind.allCases.first { $0.jobName == kind } }

@@ -1,5 +1,6 @@
 import Numbering
 import Replication
+import Wire
 
 /// Encodes a job as the content of a version. Each line has a name and percent-encoded values, such as `range
 /// 12122200000`.
@@ -8,14 +9,9 @@ extension OrderJob {
     /// The tag that earlier releases gave to a job with `carriers`.
     private static let limitedTag: String = "order-job 2"
 
-    /// The prefix of all job keys.
-    static let keyPrefix = "j"
-
-    static func isKey(_ key: RegisterKey) -> Bool { key.kindByte == keyPrefix.utf8.first }
-
     /// Returns the key of a job. `owner` is a `Caller.principal`.
     static func key(_ id: RequestID, owner: String) -> RegisterKey {
-        RegisterKey(keyPrefix + Hexadecimal.hash("job \(owner) \(id)", bytes: 16))
+        RegisterKey(RegisterKeys.jobPrefix + Hexadecimal.hash("job \(owner) \(id)", bytes: 16))
     }
 
     var content: [UInt8] {

@@ -26,13 +26,7 @@ struct AccountMove: Sendable {
     /// Whether a version is not the account as it is now, because it has left that register or is still arriving there.
     static func isInFlight(_ key: RegisterKey, _ version: Version?) -> Bool {
         guard RegisterKeys.kind(of: key) == .account, let version else { return false }
-        return RegisterKeys.isVacated(key, version) || Mark(version) != .stays || isImpostor(version.content)
-    }
-
-    /// Anybody can compute a pseudonym, and 0.6.0 takes one for a new account's address. Only sealing adds the real one.
-    static func isImpostor(_ account: [UInt8]) -> Bool {
-        AddressLayout.address(ofAccount: account)?.isPseudonym == true
-            && ExtensionField.address.text(in: account) == nil
+        return RegisterKeys.isVacated(key, version) || Mark(version) != .stays || AccountTable.isImpostor(version.content)
     }
 
     /// Returns the register that has a record, as far as this node knows.

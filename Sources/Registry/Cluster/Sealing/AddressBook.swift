@@ -24,7 +24,7 @@ package struct AddressBook: Sendable {
         guard tables.companies.isShared || isInUse, AddressLayout.mayHavePseudonym(version.content) else {
             return version
         }
-        if OrderJob.isKey(key) { return version.showing(JobAuthor.rewriting(version.content, address)) }
+        if RegisterKeys.isJob(key) { return version.showing(JobAuthor.rewriting(version.content, address)) }
         guard let kind = RegisterKeys.kind(of: key) else { return version }
         var content: [UInt8] = version.content
         if kind == .account, let own = AddressLayout.address(ofAccount: content), own.isPseudonym,
@@ -90,5 +90,23 @@ extension Sealer {
         else { return version }
         let content: [UInt8] = ExtensionField.address.setting(text: nil, in: version.content)
         return version.showing(AddressLayout.setting(address, ofAccount: content))
+    }
+}
+
+extension AddressBook {
+    /// A session belongs to the company of its account or number. A webhook for all carriers that names no company, as
+    /// none did before 0.6.0, belongs to that of its creator.
+    func parties(of record: (any StoredRecord)?) -> Parties? {
+        if let hook = record as? HookRecord, hook.ocn == nil {
+            return Parties(company: tables.creatingCompany(of: hook))
+        }
+        return switch (record as? SessionRecord)?.holder {
+        case .account(let mail): tables.accounts[mail]?.record.parties
+        case .number(let number, _):
+            stored.local(RegisterKeys.key(number)).map {
+                Parties(carrier: try? RecordCodec.carrier(ofNumber: $0.version.content))
+            }
+        case nil: record?.parties
+        }
     }
 }

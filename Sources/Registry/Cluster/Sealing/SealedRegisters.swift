@@ -60,7 +60,7 @@ final class SealedRegisters: Registers {
             guard !AccountMove.isInFlight(key, base), let (plain, sealed) = sealer.next(key, change, after: base) else {
                 return nil
             }
-            if RegisterKeys.kind(of: key) == .account, base == nil, AccountMove.isImpostor(plain) { return nil }
+            if RegisterKeys.kind(of: key) == .account, base == nil, AccountTable.isImpostor(plain) { return nil }
             if let sealed { written.contents.withLock { $0[position] = (plain, sealed) } }
             return sealed ?? plain
         }

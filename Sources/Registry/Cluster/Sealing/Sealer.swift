@@ -21,7 +21,7 @@ struct Sealer: Sendable {
         guard directory != nil || base?.mayHaveSealedValues == true || addresses.isInUse else {
             return change.next(base).map { ($0, nil) }
         }
-        if OrderJob.isKey(key) { return nextJob(key, change, after: base) }
+        if RegisterKeys.isJob(key) { return nextJob(key, change, after: base) }
         var former: Kept = []
         let values: [UInt8]? = PrivateLayout.of(key)?.rewriting(base?.content ?? []) { value in
             let plain = keyring.opened(value)
@@ -36,7 +36,7 @@ struct Sealer: Sendable {
 
     /// Returns `nil` if the content has nothing to seal. `former` has the values of the version that it replaces.
     func sealing(_ content: [UInt8], of key: RegisterKey, keeping former: Kept = []) -> [UInt8]? {
-        if OrderJob.isKey(key) { return sealing(job: content) }
+        if RegisterKeys.isJob(key) { return sealing(job: content) }
         let concealed: [UInt8]? = concealingAddresses(in: content, of: key)
         return PrivateLayout.of(key).flatMap { sealing(concealed ?? content, of: key, $0, keeping: former) }
             ?? concealed

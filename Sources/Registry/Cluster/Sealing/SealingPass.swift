@@ -163,7 +163,7 @@ struct SealingPass: Sendable {
 extension Sealer {
     /// Returns the version that seals a record and its history, or `nil` if neither has anything to seal.
     fileprivate func successor(of version: Version, at key: RegisterKey, in view: any LocalView) -> [UInt8]? {
-        if OrderJob.isKey(key) { return sealing(version.content, of: key) }
+        if RegisterKeys.isJob(key) { return sealing(version.content, of: key) }
         guard let type = RegisterKeys.recordType(of: key), RegisterKeys.plainAddress(key) == nil,
             !AccountMove.isInFlight(key, version),
             sealing(version.content, of: key) != nil || mayHavePlainHistory(before: version, at: key, in: view),

@@ -65,22 +65,7 @@ struct SealingRound {
     }
 }
 
-extension SealingStage {
-    /// A later release must go on looking for these among the features of level 7.
-    fileprivate var feature: String? {
-        switch self {
-        case .newValues: nil
-        case .everything: "sealed history and people"
-        case .accountsMoved: "accounts under pseudonyms"
-        }
-    }
-}
-
 extension FeaturesInUse {
-    var sealingStage: SealingStage {
-        SealingStage.allCases.last { $0.feature.map(names.contains) ?? true } ?? .newValues
-    }
-
     /// Whether a node keeps a register from its peers and its backups. All that is left of it is its key, an address.
     package func withholds(_ key: RegisterKey) -> Bool {
         RegisterKeys.plainAddress(key) != nil && sealingStage == .accountsMoved

@@ -1,6 +1,7 @@
 import Numbering
 import Paxos
 import Replication
+import Wire
 
 /// A finished job is erased completely, because it stores its requester's address, its filters and the field values
 /// that it sets.
@@ -11,7 +12,7 @@ extension Erasures {
             "old-jobs",
             on: records,
             .init(every: .seconds(86_400), after: .seconds(86_400), batchSize: WorkList.pageSize),
-            list: .sweep { [OrderJob.keyPrefix] },
+            list: .sweep { [RegisterKeys.jobPrefix] },
             due: { [records] item in
                 guard let job = item.version.flatMap(records.endedJob) else { return nil }
                 return Due(since: job.updatedAt.adding(days: JobSummary.keptDays), by: .everyNode)

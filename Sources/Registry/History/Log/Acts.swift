@@ -194,7 +194,3 @@ struct Acts {
         return texts[0] == texts[1] ? [] : [TableChange(field: field, old: texts[0], new: texts[1])]
     }
 }
-
-extension Provenance {
-    var isByAdministrator: Bool { role == .systemAdministrator && !isByNode }
-}

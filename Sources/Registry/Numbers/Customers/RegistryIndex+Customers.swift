@@ -2,9 +2,6 @@ import Numbering
 
 /// Index rows for customers.
 extension RegistryIndex {
-    /// The length of the prefix of a row that indexes numbers by customer: the letter, the OCN and the customer code.
-    static let customerHead = 13
-
     /// Returns the row prefix for a customer's numbers that start with `digits`.
     static func numbers(of customer: CustomerID, digits: String) -> [UInt8] {
         IndexPrefix.numberByCustomer.row("\(customer.ocn)\(customer.code)\(digits)")

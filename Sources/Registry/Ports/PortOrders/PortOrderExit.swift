@@ -36,7 +36,7 @@ final class PortOrderExit: Sendable {
         } catch {
             guard case .rejected(.portOrdered(let id)) = error else { throw error }
             let order = try await records.run(removal(of: [number], from: id)).record
-            let answers = await RouteGuard(records).run([command]) { gated in
+            let answers = await records.guarding([command]) { gated in
                 [await Answer.of { try await records.attempt(retry(gated[0], after: order)) }]
             }
             return try answers[0].get()
@@ -140,6 +140,6 @@ final class PortOrderExit: Sendable {
     /// Returns the command, set up to run against the port order as it stands after the numbers were removed. The order
     /// is passed in because a dry run does not store it.
     private func retry(_ command: Command<NumberRecord>, after order: PortRecord) -> Command<NumberRecord> {
-        records.forks.guarding(records.isTimeCertain ? command : command.endingNothing).under(order, at: records.now)
+        records.restricted([command])[0].under(order, at: records.now)
     }
 }

@@ -1,7 +1,6 @@
 import Numbering
 import Paxos
 import Replication
-import Synchronization
 import Wire
 
 /// Makes changes take turns if they could remove a route together.
@@ -15,20 +14,6 @@ struct RouteClaims: Sendable {
     /// A claim whose turn has come.
     struct Turn {
         fileprivate let id: UInt64
-    }
-
-    /// The IDs of the claims that this process is working under. A request and its retry share one.
-    final class InUse: Sendable {
-        private let counts: Mutex<[UInt64: Int]> = Mutex([:])
-
-        fileprivate func contains(_ id: UInt64) -> Bool { counts.withLock { $0[id] != nil } }
-
-        fileprivate func add(_ change: Int, to id: UInt64) {
-            counts.withLock { counts in
-                let count: Int = counts[id, default: 0] + change
-                counts[id] = count > 0 ? count : nil
-            }
-        }
     }
 
     /// With a single register, unrelated changes would queue.

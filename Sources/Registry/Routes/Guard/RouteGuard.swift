@@ -3,15 +3,6 @@ import Paxos
 import Replication
 import Wire
 
-/// What the route guard does about a command.
-enum RouteRule: Equatable, Sendable {
-    case standard
-    /// The command can't take a route, or is one step of a change that the guard has judged as a whole.
-    case exempt
-    /// The command gets this refusal if it changes a number's customer and takes its last route.
-    indirect case keptForNewCustomer(Refusal)
-}
-
 /// Refuses every write that would take the last route from a number in service.
 ///
 /// Every command and dry run passes through here. Most writes show by themselves that they are harmless, as does a port
@@ -32,14 +23,24 @@ struct RouteGuard {
         watch = RouteWatch.current.flatMap { isTrial && !$0.isCounting ? nil : $0 }
     }
 
+    /// This guard as an entry of `Registry.guards`.
+    struct Entry: WriteGuard {
+        func run<Record, Result: CommandResult>(
+            _ commands: [Command<Record>],
+            in records: Records,
+            isTrial: Bool,
+            _ attempt: ([Command<Record>]) async -> [Result]
+        ) async -> [Result] {
+            guard commands.contains(where: \.isGuarded) else { return await attempt(commands) }
+            return await RouteGuard(records, isTrial: isTrial).run(commands, attempt)
+        }
+    }
+
     /// Runs commands through `attempt`, refuses those that take a last route, and reports what the others do to calls.
-    func run<Record, Result: CommandResult>(
+    private func run<Record, Result: CommandResult>(
         _ commands: [Command<Record>],
         _ attempt: ([Command<Record>]) async -> [Result]
-    )
-        async -> [Result]
-    {
-        guard commands.contains(where: \.isGuarded) else { return await attempt(commands) }
+    ) async -> [Result] {
         let gate = RouteGate(under: records.tables.policy, isWatched: watch != nil, isCounting: isCounting)
         let gated = commands.enumerated().map { gate.wrapping($1, at: $0) }
         let claims = RouteClaims(records: records)

@@ -47,12 +47,6 @@ struct Command<Record: StoredRecord>: Sendable {
         }
     }
 
-    /// A variant of this command for a node with a skewed clock. The variant refuses to write if an expiration has
-    /// become due between the record's last version and the time of the decision.
-    var endingNothing: Command {
-        refusing { $0?.isOvertaken(by: $1.provenance.time) == true ? .clockOff : nil }
-    }
-
     /// A variant of this command for work that rests on an earlier read. It refuses to write unless the record still has
     /// the provenance that was read, or still doesn't exist. Resealing is no change.
     func ifUnchanged(since seen: Provenance?) -> Command {

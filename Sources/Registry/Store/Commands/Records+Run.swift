@@ -22,16 +22,13 @@ extension Records {
 
     @discardableResult
     func run<Record>(_ command: Command<Record>) async throws(RequestFailure) -> Versioned<Record> {
-        guard command.isGuarded else { return try await resolving(command) }
-        let answers = await RouteGuard(self).run([command]) { gated in
-            [await Answer.of { try await resolving(gated[0]) }]
-        }
+        let answers = await guarding([command]) { guarded in [await Answer.of { try await resolving(guarded[0]) }] }
         return try answers[0].get()
     }
 
     /// Attempts a command, and again if it depends on another record.
     private func resolving<Record>(_ asked: Command<Record>) async throws(RequestFailure) -> Versioned<Record> {
-        let command = restricted(asked)
+        let command = restricted([asked])[0]
         var next = Record.guarding(command, at: now)
         // The record can come to depend on another one between attempts.
         for _ in 0..<3 {
@@ -47,12 +44,13 @@ extension Records {
         return try await attempt(next)
     }
 
-    private func guarding<Record, Result: CommandResult>(
+    /// Attempts many commands under all guards.
+    private func running<Record, Result: CommandResult>(
         _ commands: [Command<Record>],
         isTrial: Bool = false,
         _ attempt: ([Command<Record>]) async -> [Result]
     ) async -> [Result] {
-        await RouteGuard(self, isTrial: isTrial).run(commands) { await resolving($0, attempt) }
+        await guarding(commands, isTrial: isTrial) { await resolving($0, attempt) }
     }
 
     /// Attempts many commands, and then once more those that depend on another record.
@@ -88,7 +86,7 @@ extension Records {
 
     /// Runs commands concurrently and returns their answers in the same order.
     func run<Record>(_ commands: [Command<Record>]) async -> [Answer<Versioned<Record>>] {
-        let answers = await guarding(commands) { commands in
+        let answers = await running(commands) { commands in
             zip(commands, await outcomes(of: commands)).map { $0.answer($1) }
         }
         for case .success(let entry) in answers { take(entry) }
@@ -97,36 +95,11 @@ extension Records {
 
     /// Runs commands in bulk without reading the new records back, for callers that do not need them.
     func runInBulk<Record>(_ commands: [Command<Record>]) async -> [BulkAnswer<Record>] {
-        await guarding(commands) { commands in
+        await running(commands) { commands in
             zip(commands, await outcomes(of: commands)).map { command, outcome in
                 guard case .chosen(let accepted) = outcome else { return .other(command.answer(outcome)) }
                 return .written(version: accepted.version.number)
             }
-        }
-    }
-
-    /// Returns the commands as this node can run them now. While this node's clock is skewed, the returned commands
-    /// refuse to process expirations. They never change a forked record or private data that this node can't read, or
-    /// cross a company's boundary.
-    private func restricted<Record>(_ asked: [Command<Record>]) -> [Command<Record>] {
-        let bounded = mayHaveSealedValues ? asked.map { [sealer] in sealer.guarding($0.withinBoundary) } : asked
-        let commands = forks.isEmpty ? bounded : bounded.map { forks.guarding($0) }
-        return isTimeCertain ? commands : commands.map(untimely)
-    }
-
-    private func restricted<Record>(_ asked: Command<Record>) -> Command<Record> {
-        let command = mayHaveSealedValues ? sealer.guarding(asked.withinBoundary) : asked
-        return forks.guarding(isTimeCertain ? command : untimely(command))
-    }
-
-    /// In a shared cluster, an operator must not use its clock to lock others out for years, to approve an expired
-    /// proposal, or to move its administrators' acts out of the log.
-    private func untimely<Record>(_ command: Command<Record>) -> Command<Record> {
-        guard knownCharter != nil else { return command.endingNothing }
-        return command.endingNothing.refusing { _, next in
-            let author = next.provenance
-            let isAdministrator = author.role == .systemAdministrator && !author.isByNode
-            return isAdministrator || next is AccountRecord || author.trailingAttempts > 0 ? .clockOff : nil
         }
     }
 
@@ -143,7 +116,7 @@ extension Records {
     /// If it `isPreempting`, it runs phase 1 where no record exists, which stops earlier proposals that are still on their way.
     func dryRun<Record>(_ commands: [Command<Record>], isPreempting: Bool = false) async -> [Answer<Versioned<Record>>]
     {
-        await guarding(commands, isTrial: true) { commands in
+        await running(commands, isTrial: true) { commands in
             let keys = commands.map(\.key)
             let found = isPreempting ? await propose(keys.map { ($0, .identity) }) : await outcomes(ofReading: keys)
             return zip(commands, found).map { command, outcome in
@@ -155,7 +128,7 @@ extension Records {
     /// Returns a command's answer if it would leave this version as it is. That answer is exact if this node has caught
     /// up with a majority since the request arrived, because the version was then the latest at some moment in between.
     func localReplay<Record>(of command: Command<Record>, on entry: Versioned<Record>) -> Versioned<Record>? {
-        let guarded: Command<Record> = Record.guarding(restricted(command), at: now)
+        let guarded: Command<Record> = Record.guarding(restricted([command])[0], at: now)
         guard case .repeated(let record, _) = guarded.decide(entry.record, entry.version) else { return nil }
         return Versioned(record, version: entry.version, isReplay: true)
     }

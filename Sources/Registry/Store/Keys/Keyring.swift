@@ -63,7 +63,7 @@ package final class Keyring: Sendable {
     /// Returns a version with the values that this node can read. Its hash remains that of the stored content.
     package func opened(_ key: RegisterKey, _ version: Version) -> Version {
         guard !keys.isEmpty, version.mayHaveSealedValues else { return version }
-        if OrderJob.isKey(key) { return version.showing(SealedJob(content: version.content)?.opened(with: self)) }
+        if RegisterKeys.isJob(key) { return version.showing(SealedJob(content: version.content)?.opened(with: self)) }
         return version.showing(PrivateLayout.of(key)?.rewriting(version.content, opened))
     }
 }

@@ -32,24 +32,6 @@ extension APIKeyRecord {
     var parties: Parties? { Parties(carrier: ocn, company: company) }
 }
 
-extension AddressBook {
-    /// A session belongs to the company of its account or number. A webhook for all carriers that names no company, as
-    /// none did before 0.6.0, belongs to that of its creator.
-    func parties(of record: (any StoredRecord)?) -> Parties? {
-        if let hook = record as? HookRecord, hook.ocn == nil {
-            return Parties(company: tables.creatingCompany(of: hook))
-        }
-        return switch (record as? SessionRecord)?.holder {
-        case .account(let mail): tables.accounts[mail]?.record.parties
-        case .number(let number, _):
-            stored.local(RegisterKeys.key(number)).map {
-                Parties(carrier: try? RecordCodec.carrier(ofNumber: $0.version.content))
-            }
-        case nil: record?.parties
-        }
-    }
-}
-
 extension HookRecord {
     var parties: Parties? { Parties(carrier: ocn, company: company) }
 }

@@ -1,5 +1,14 @@
 import Numbering
 
+/// What the route guard does about a command.
+enum RouteRule: Equatable, Sendable {
+    case standard
+    /// The command can't take a route, or is one step of a change that the guard has judged as a whole.
+    case exempt
+    /// The command gets this refusal if it changes a number's customer and takes its last route.
+    indirect case keptForNewCustomer(Refusal)
+}
+
 /// A decided write that can change where calls go. Making one reads no other record, so the replica's thread can do it.
 indirect enum RouteWrite: Equatable, Sendable {
     case number(old: NumberRecord?, new: NumberRecord)

@@ -105,3 +105,11 @@ public final class AccountTable: Sendable {
         return lists.union(account.customers.map(List.users) + account.passkeys.map { .withPasskey($0.id) })
     }
 }
+
+extension AccountTable {
+    /// Anybody can compute a pseudonym, and 0.6.0 takes one for a new account's address. Only sealing adds the real one.
+    static func isImpostor(_ account: [UInt8]) -> Bool {
+        AddressLayout.address(ofAccount: account)?.isPseudonym == true
+            && ExtensionField.address.text(in: account) == nil
+    }
+}

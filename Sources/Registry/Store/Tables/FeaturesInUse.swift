@@ -13,6 +13,10 @@ package struct FeaturesInUse: Hashable, Sendable {
     /// The level that a node needs to read the cluster's records.
     package var level: FeatureLevel { names.isEmpty ? .previous : .current }
 
+    var sealingStage: SealingStage {
+        SealingStage.allCases.last { $0.feature.map(names.contains) ?? true } ?? .newValues
+    }
+
     package static let key: RegisterKey = RegisterKeys.key(featuresOf: .current)
 
     /// Reads the features that a node's own replica lists.
@@ -20,6 +24,17 @@ package struct FeaturesInUse: Hashable, Sendable {
 
     package init(_ version: Version?) {
         names = String(decoding: version?.content ?? [], as: UTF8.self).split(separator: "\n").map(String.init)
+    }
+}
+
+extension SealingStage {
+    /// A later release must go on looking for these among the features of level 7.
+    var feature: String? {
+        switch self {
+        case .newValues: nil
+        case .everything: "sealed history and people"
+        case .accountsMoved: "accounts under pseudonyms"
+        }
     }
 }
 

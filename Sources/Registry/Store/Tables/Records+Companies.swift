@@ -16,6 +16,9 @@ extension Records {
 
     var isShared: Bool { tables.companies.isShared || status.latest.isShared }
 
+    /// One operator has sealed values only after restoring a shared cluster's backup.
+    var mayHaveSealedValues: Bool { tables.companies.isShared || !restores.sources.isEmpty }
+
     /// Reads the charter from a quorum, because an operator can make its own node lag.
     func charter() async throws(RequestFailure) -> Charter? {
         guard let entry = try await latest(RegisterKeys.charter, as: Charter.self) else { return nil }
@@ -51,31 +54,6 @@ extension Records {
     /// Unlike `Caller.isBarred`, this leaves out the accounts of a company that has left, which somebody must be able to erase.
     func isOtherMembers(_ account: AccountRecord, than caller: Caller) -> Bool {
         caller.enforcedBoundary?.otherCompany(of: account.caller).flatMap { knownCharter?[$0] } != nil
-    }
-
-    /// Returns a command that gives no access to a carrier that no company lists. No key would seal what is stored with
-    /// it, and any company could have made it. A caller that is about to end gives no access at all, or it would outlive
-    /// that. `givesAccess` tells such a write from others, and `carrier` says whose the record is.
-    func guardingAccess<Record>(
-        _ command: Command<Record>,
-        by caller: Caller,
-        carrier: @escaping @Sendable (Record) -> OCN?,
-        givesAccess: @escaping @Sendable (Record?, Record) -> Bool = { _, _ in true }
-    ) async throws(RequestFailure) -> Command<Record> {
-        guard isShared, let charter = try await charter() else { return command }
-        let isEnding: Bool = SharedCredentials(self)?.all.names.contains(caller.actor) == true
-        return command.refusing { [tables] old, new in
-            guard givesAccess(old, new) else { return nil }
-            if isEnding {
-                let rule: String = "ends once every node is upgraded, because another company may have it. Use another"
-                return .invalid("credential", "", rule)
-            }
-            guard let ocn = carrier(new), charter.company(of: ocn) == nil else { return nil }
-            guard tables.ocn(ocn) != nil else { return .ocnUnknown(ocn) }
-            let rule: String =
-                "must belong to a member company first. List it with all the company's other carriers (`e164 company update`)"
-            return .invalid("ocn", ocn.description, rule)
-        }
     }
 
     func custody() async throws(RequestFailure) -> Custody {

@@ -214,7 +214,7 @@ public final class ReferenceData: Sendable {
     /// Applies a chosen version unless a newer one is present. Unreadable versions are ignored.
     func note(_ key: RegisterKey, _ version: Version) {
         guard let kind = RegisterKeys.kind(of: key) else { return }
-        if kind == .account, AccountMove.isImpostor(version.content) { return }
+        if kind == .account, AccountTable.isImpostor(version.content) { return }
         if kind.declaration.isInTables {
             kind.declaration.type.init(content: version.content)?.enter(self, version: version.number)
         } else if kind == .block, let block = try? RecordCodec.decodeBlockListing(version.content) {

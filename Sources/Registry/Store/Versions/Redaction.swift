@@ -48,7 +48,7 @@ public struct Redaction: Sendable {
     /// Nothing reads a job's earlier versions, so those with something to seal keep only their hashes, without a rule.
     var sealedThrough: UInt64 {
         guard let current else { return 0 }
-        if OrderJob.isKey(key) { return current.number - 1 }
+        if RegisterKeys.isJob(key) { return current.number - 1 }
         return type == nil ? 0 : ExtensionField.sealedThrough.number(in: current.content)
     }
 

@@ -1,5 +1,12 @@
 import Numbering
 
+/// Keeps the administrators of one member company from changing what is another's, or what needs a vote.
+struct BoundaryGuard: WriteGuard {
+    func restricting<Record>(_ commands: [Command<Record>], in records: Records) -> [Command<Record>] {
+        records.mayHaveSealedValues ? commands.map(\.withinBoundary) : commands
+    }
+}
+
 extension Command {
     /// A variant of this command that writes only what its author's company may decide alone.
     var withinBoundary: Command {

@@ -3,34 +3,6 @@ import Paxos
 import Replication
 import Wire
 
-/// The stored form of a job with private text: its summary, the mark, and an envelope with the whole job.
-///
-/// The summary has no filters or values. With it, every node can index the job, find its author's address and erase it.
-struct SealedJob {
-    /// The most that a new job and its summary may take, which leaves room for the envelope and for progress.
-    static let byteLimit: Int = RecordCodec.byteLimit - (8 << 10)
-    /// `JobLines` escapes control characters, so neither the mark nor the padding occurs in it.
-    private static let mark: [UInt8] = Array(SealedText.mark.utf8)
-    private static let paddingUnit: Int = 64
-
-    let summary: [UInt8]
-    let envelope: Envelope
-
-    init?(content: [UInt8]) {
-        guard let end = content.firstIndex(of: Self.mark[0]), content[end...].starts(with: Self.mark),
-            let envelope = Envelope(bytes: Array(content[end...].dropFirst(Self.mark.count)))
-        else { return nil }
-        (summary, self.envelope) = (Array(content[..<end]), envelope)
-    }
-
-    static func content(sealing plain: [UInt8], _ summary: JobSummary, with key: SealingKey) -> [UInt8] {
-        let padded = plain + repeatElement(0, count: paddingUnit - plain.count % paddingUnit)
-        return summary.content + mark + key.seal(padded, nonce: key.nonces(for: plain)[0])
-    }
-
-    func opened(with keyring: Keyring) -> [UInt8]? { keyring.open(envelope).map { $0.prefix { $0 != 0 } } }
-}
-
 extension Sealer {
     /// Does for a job what `next` does for a record.
     func nextJob(_ key: RegisterKey, _ change: Change, after base: Version?) -> (plain: [UInt8], sealed: [UInt8]?)? {
@@ -43,7 +15,7 @@ extension Sealer {
         let kept = keyring.keys.map(\.publicKey).first { former?.envelope.readers == [$0.name] }
         guard let own = kept ?? directory?.holder(named: company)?.key, let key = keyring.key(between: own, and: own)
         else { return nil }
-        let sealed = SealedJob.content(sealing: content, JobSummary(job), with: key)
+        let sealed = SealedJob.content(sealing: content, summary: JobSummary(job).content, with: key)
         return sealed.count > RecordCodec.byteLimit ? nil : (content, concealingAuthor(sealed) ?? sealed)
     }
 
@@ -54,7 +26,7 @@ extension Sealer {
             let key = keyring.key(between: holder.key, and: holder.key) ?? keyring.key(to: holder.key)
         else { return concealingAuthor(content) }
         job.company = holder.company
-        let sealed: [UInt8] = SealedJob.content(sealing: job.content, JobSummary(job), with: key)
+        let sealed: [UInt8] = SealedJob.content(sealing: job.content, summary: JobSummary(job).content, with: key)
         return concealingAuthor(sealed) ?? sealed
     }
 

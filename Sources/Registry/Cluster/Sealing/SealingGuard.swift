@@ -2,6 +2,15 @@ import Numbering
 import Replication
 import Wire
 
+/// Keeps a node from setting or clearing private data that it can't read.
+struct SealingGuard: WriteGuard {
+    func restricting<Record>(_ commands: [Command<Record>], in records: Records) -> [Command<Record>] {
+        guard records.mayHaveSealedValues else { return commands }
+        let sealer: Sealer = records.sealer
+        return commands.map { sealer.guarding($0) }
+    }
+}
+
 extension Sealer {
     /// Sealing adds a third and more, and later ports and erasures need room too.
     private static let numberByteLimit: Int = 36 << 10
@@ -11,7 +20,7 @@ extension Sealer {
     ]
 
     /// A variant of a command that neither sets nor clears a value that this node can't read.
-    func guarding<Record>(_ command: Command<Record>) -> Command<Record> {
+    fileprivate func guarding<Record>(_ command: Command<Record>) -> Command<Record> {
         // A majority or a merger changes credentials at any node.
         guard ![.account, .apiKey, .session].contains(RegisterKeys.kind(of: command.key)),
             let layout = PrivateLayout.of(command.key)
@@ -92,9 +101,6 @@ extension NumberRecord {
 }
 
 extension Records {
-    /// One operator has sealed values only after restoring a shared cluster's backup.
-    var mayHaveSealedValues: Bool { tables.companies.isShared || !restores.sources.isEmpty }
-
     var sealer: Sealer { Sealer(addresses, directory: tables.companies.keys) }
 
     package var addresses: AddressBook { AddressBook(keyring: keyring, tables: tables, stored: stored) }
