@@ -31,6 +31,14 @@ struct TableReaderTests {
 
     private static func read(_ text: String) throws(TableProblem) -> Result { try read(Array(text.utf8)) }
 
+    @Test("Empty lines are counted, but make no records", arguments: ["\n", "\r\n", "\r"], [1, 1_000_000])
+    func emptyLines(lineEnd: String, piece: Int) throws {
+        let gap = String(repeating: lineEnd, count: 70_000)
+        let text = "number,ocn" + lineEnd + "1,a" + gap + "2,b" + gap
+        let records = try Self.read(Array(text.utf8), piece: piece).records
+        #expect(records.map(\.line) == [2, 70_002])
+    }
+
     @Test("Any table that is saved in any way reads back as itself", arguments: 0..<40)
     func anyWay(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)

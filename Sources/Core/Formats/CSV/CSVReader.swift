@@ -34,11 +34,14 @@ package struct CSVReader: Sendable {
 
     /// The field delimiter, such as a comma.
     private let separator: UInt8
+    /// Whether a line without any text is only counted. A record for each would make a padded file take many seconds.
+    private let skipsEmptyLines: Bool
 
     /// Creates a parser. If the input is part of a larger file, `firstLine` is the line number at which that part
     /// starts.
-    package init(separator: UInt8 = UInt8(ascii: ","), firstLine: Int = 1) {
+    package init(separator: UInt8 = UInt8(ascii: ","), firstLine: Int = 1, skipsEmptyLines: Bool = false) {
         self.separator = separator
+        self.skipsEmptyLines = skipsEmptyLines
         line = firstLine
         startLine = firstLine
     }
@@ -48,6 +51,12 @@ package struct CSVReader: Sendable {
         bytes.withUnsafeBufferPointer { bytes in
             var index = 0
             while index < bytes.count {
+                if skipsEmptyLines, raw.isEmpty, bytes[index] == 0x0A || bytes[index] == 0x0D {
+                    if bytes[index] == 0x0D || !isAfterReturn { line += 1 }
+                    (startLine, isAfterReturn) = (line, bytes[index] == 0x0D)
+                    index += 1
+                    continue
+                }
                 if let next = plainLine(bytes, at: index, body) {
                     index = next
                     continue

@@ -58,7 +58,7 @@ package struct TableReader: Sendable {
     private mutating func begin(isWhole: Bool, _ body: (CSVRecord) -> Void) throws(TableProblem) {
         let layout = try TableLayout(beginning, vocabulary, isWhole: isWhole)
         (header, headingLine, separator) = (layout.header, layout.headingLine, layout.separator)
-        reader = CSVReader(separator: layout.separator, firstLine: layout.startLine)
+        reader = CSVReader(separator: layout.separator, firstLine: layout.startLine, skipsEmptyLines: true)
         parse(Array(beginning[layout.start...]), body)
         beginning = []
     }
