@@ -152,7 +152,9 @@ struct Acts {
         }
         let code: BlockRecord? = await records.registers.history(key, last - min(last - 1, Self.codeVersions)...last)
             .compactMap { BlockRecord(content: $0.content) }.last { $0.updatedAt <= block.updatedAt }
-        guard let code, code.holder != nil, code.holder != block.holder else { return nil }
+        guard let code, code.holder != nil,
+            code.holder != block.holder || ![nil, code.routingNumber].contains(block.routingNumber)
+        else { return nil }
         var part: BlockRecord = block
         (part.holder, part.companyType, part.routingNumber) = (code.holder, code.companyType, code.routingNumber)
         return part
