@@ -30,6 +30,11 @@ extension Site {
         return replacingTimestamps(in: named, zone ?? pageZone)
     }
 
+    /// What a switch routes on: a routing prefix or an LRN. It is empty if the route has neither.
+    func lrn(of route: NumberRoute) -> String {
+        route.routingPrefix?.text ?? route.lrn.map(configuration.national) ?? ""
+    }
+
     func carrierModel(_ ocn: OCN?) -> Model? {
         guard let ocn else { return nil }
         return ["ocn": ocn.description, "company": records.tables.company(of: ocn) ?? "not in the table"]

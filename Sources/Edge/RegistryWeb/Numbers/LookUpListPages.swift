@@ -80,7 +80,7 @@ struct LookUpListPages: Sendable {
                 model["detail"] = reason(Problem(refused: refusal))
             } else if finding.state != .available {
                 let route: NumberRoute = site.routes.route(of: finding.number)
-                model["route"] = route.routingPrefix?.text ?? route.lrn.map(site.configuration.national) ?? ""
+                model["route"] = site.lrn(of: route)
                 model["isPortable"] = finding.obstacles.isEmpty
                 model["detail"] = finding.obstacles.map { Explanation($0, site: site).title }.joined(separator: " ")
             }

@@ -49,7 +49,7 @@ struct NumberModel {
                 [
                     "addresses": addresses.joined(separator: ", then to "), "source": source,
                     "to": site.carrier(carrier), "fails": site.routes.lacksRoute(record),
-                    "lrn": route.routingPrefix?.text ?? route.lrn.map(site.configuration.national) ?? "",
+                    "lrn": site.lrn(of: route),
                 ] as Model
         }
         let zone = site.ports.calendar(of: record.number).zone

@@ -1,4 +1,4 @@
-/// A change that waits for a majority of the member companies. See `docs/operating/COMPANIES.md`.
+/// A change that waits for a majority of the member companies. See `docs/operating/APPROVALS.md`.
 package struct Proposal: RegistryRecord {
     /// What is asked for.
     package struct Request: Equatable, Sendable {
