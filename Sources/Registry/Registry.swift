@@ -11,7 +11,7 @@ import Wire
 /// `KeptCounts`. All other state is in the replicated records, so any node can serve any request.
 public final class Registry: Sendable {
     public let records: Records
-    public let orderBook: OrderBook
+    public let portOrderBook: PortOrderBook
     public let customers: Customers
     public let numbers: Numbers
     public let ports: Ports
@@ -27,7 +27,7 @@ public final class Registry: Sendable {
     public let routes: Routes
     public let directory: NumberDirectory
     public let freeNumbers: FreeNumbers
-    public let orders: Orders
+    public let jobs: Jobs
     public let identityProviders: IdentityProviders
     public let apiKeys: APIKeys
     public let sessions: Sessions
@@ -52,7 +52,7 @@ public final class Registry: Sendable {
 
     private let scheduler: Scheduler
     private let secrets: Secrets
-    private let handover: Handover
+    private let resealer: Resealer
 
     /// The checks that every command passes. If several refuse it, the first one gives the reason.
     private static let guards: [any WriteGuard] = [
@@ -133,12 +133,12 @@ public final class Registry: Sendable {
         // A dry run sees the state of the registry that it stands in for.
         let quota = original?.numbers.quota ?? PoolQuota(records: records)
         let counts = original?.numbers.counts ?? KeptCounts(records: records)
-        orderBook = OrderBook(records: records)
+        portOrderBook = PortOrderBook(records: records)
         customers = Customers(records: records, messenger: messenger)
-        routes = Routes(records: records, orderBook: orderBook)
-        let makeNumbers = { [customers, routes] (orderBook: OrderBook) in
+        routes = Routes(records: records, portOrderBook: portOrderBook)
+        let makeNumbers = { [customers, routes] (portOrderBook: PortOrderBook) in
             Numbers(
-                orderBook: orderBook,
+                portOrderBook: portOrderBook,
                 customers: customers,
                 routes: routes,
                 quota: quota,
@@ -148,7 +148,7 @@ public final class Registry: Sendable {
                 endedCertificates: ended
             )
         }
-        numbers = makeNumbers(orderBook)
+        numbers = makeNumbers(portOrderBook)
 
         ports = Ports(records: records, numbers: numbers, routes: routes, secrets: secrets, messenger: messenger)
         portOrders = PortOrders(records: records, ports: ports)
@@ -170,13 +170,13 @@ public final class Registry: Sendable {
         blockRequests = BlockRequests(records: records, blocks: blocks, messenger: messenger)
         directory = NumberDirectory(records: records, routes: routes)
         freeNumbers = FreeNumbers(records: records, places: places)
-        orders = Orders(records: records, numbers: numbers, freeNumbers: freeNumbers, scheduler: scheduler)
+        jobs = Jobs(records: records, numbers: numbers, freeNumbers: freeNumbers, scheduler: scheduler)
         let uses = UseRecorder(records: records)
         apiKeys = APIKeys(records: records, uses: uses)
         identityProviders = IdentityProviders(records: records, access: access)
         sessions = Sessions(
             records: records,
-            orderBook: orderBook,
+            portOrderBook: portOrderBook,
             apiKeys: apiKeys,
             secrets: secrets,
             messenger: messenger,
@@ -187,18 +187,18 @@ public final class Registry: Sendable {
             records: records,
             customers: customers,
             numbers: numbers,
-            dryRunNumbers: makeNumbers(OrderBook(records: Records(forDryRunsOf: records))),
+            dryRunNumbers: makeNumbers(PortOrderBook(records: Records(forDryRunsOf: records))),
             secrets: secrets,
             messenger: messenger
         )
         reports = Reports(records: records, blocks: blocks, counts: counts)
         changes = Changes(records: records, numbers: numbers)
         messages = Messages(records: records, messenger: messenger, noticeSources: noticeSources)
-        hooks = Hooks(records: records, orderBook: orderBook)
+        hooks = Hooks(records: records, portOrderBook: portOrderBook)
         cluster = Cluster(records: records, audit: audit, backup: backup)
         nodes = Nodes(records: records, scheduler: scheduler)
         forks = Forks(records: records, logger: scheduler.logger)
-        handover = Handover(records: records, logger: scheduler.logger)
+        resealer = Resealer(records: records, logger: scheduler.logger)
         policies = Policies(records: records)
         let ending = CredentialEnding(
             records: records,
@@ -229,7 +229,7 @@ public final class Registry: Sendable {
             records: records,
             cluster: cluster,
             numbers: numbers,
-            orders: orders,
+            jobs: jobs,
             apiKeys: apiKeys,
             accounts: accounts
         )
@@ -328,13 +328,13 @@ public final class Registry: Sendable {
 
     private var tasks: [BackgroundTask] {
         [
-            deactivations.steps, orders.jobs, mergers.progress, portReversals.completion, ports.completion,
+            deactivations.steps, jobs.progress, mergers.progress, portReversals.completion, ports.completion,
             portOrders.progress, UnroutedPorts(orders: portOrders).postponement,
             UnroutedPorts(orders: portOrders).marking, UnansweredPorts(records: records).waits,
             UnansweredPorts(records: records).verdicts, numbers.expiration,
             erasures.retention, erasures.oldJobs,
             certificates.expiration, customers.removals, forks.reports,
-            sealing, proposals.progress, handover.task,
+            sealing, proposals.progress, resealer.task,
             RouteClaims(records: records).cleanup(after: mergers), SharedCredentials.upgrade(with: companies.ending),
         ]
     }

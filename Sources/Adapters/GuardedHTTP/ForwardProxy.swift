@@ -9,7 +9,7 @@ public struct ForwardProxy: Sendable {
     private let exempt: AddressNetworks?
 
     /// A way to reach an address.
-    package enum Route: Sendable { case direct, tunnel }
+    package enum Way: Sendable { case direct, tunnel }
 
     /// A client must be shut down before it is released, so these last as long as the process.
     private static let clients = Mutex<[HTTPClient.Configuration.Proxy: HTTPClient]>([:])
@@ -29,7 +29,7 @@ public struct ForwardProxy: Sendable {
     ///
     /// Proxies commonly refuse tunnels to private networks and to ports other than 443. A private address that the
     /// operator allows is therefore also tried directly, unless the operator lists the exempt addresses.
-    package func routes(to ip: String, _ verdict: AddressGuard.Verdict) -> [Route] {
+    package func ways(to ip: String, _ verdict: AddressGuard.Verdict) -> [Way] {
         guard let exempt else { return verdict == .isAllowed ? [.tunnel, .direct] : [.tunnel] }
         return IPAddress(text: ip).map(exempt.contains) == true ? [.direct] : [.tunnel]
     }

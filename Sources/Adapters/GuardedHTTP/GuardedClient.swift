@@ -76,7 +76,7 @@ public struct GuardedClient: Sendable {
             return .failure(Failure(reason: reason))
         }
         var attempts = usable.flatMap { ip, verdict in
-            (proxy?.routes(to: ip, verdict) ?? [.direct]).map { Attempt(host: address.host, ip: ip, route: $0) }
+            (proxy?.ways(to: ip, verdict) ?? [.direct]).map { Attempt(host: address.host, ip: ip, way: $0) }
         }
         attempts[attempts.count - 1].connectTimeout = Self.timeout
         var request = request
@@ -98,7 +98,7 @@ public struct GuardedClient: Sendable {
     private struct Attempt: Hashable, Sendable {
         let host: String
         let ip: String
-        let route: ForwardProxy.Route
+        let way: ForwardProxy.Way
         /// Only the last attempt waits longer.
         var connectTimeout: TimeAmount = .seconds(3)
     }
@@ -133,7 +133,7 @@ public struct GuardedClient: Sendable {
     private func client(for attempt: Attempt) -> HTTPClient {
         var configuration = HTTPClient.Configuration(redirectConfiguration: .disallow)
         configuration.dnsOverride = [attempt.host: attempt.ip]
-        if attempt.route == .tunnel { configuration.proxy = proxy?.server }
+        if attempt.way == .tunnel { configuration.proxy = proxy?.server }
         configuration.timeout = .init(connect: attempt.connectTimeout, read: Self.timeout)
         configuration.httpVersion = .http1Only
         // Fail immediately if the connection is refused. The caller decides whether to retry.

@@ -142,7 +142,7 @@ public final class PeerTransport: Service {
             logger.notice("a removed node is refused from now on", metadata: ["peer.id": "\(link.peer)"])
         }
         for session in table.sessions where peers[session.node] == nil && membership.hasRemoved(session.node) {
-            session.channel.pipeline.fireUserInboundEventTriggered(SessionOrder.removed)
+            session.channel.pipeline.fireUserInboundEventTriggered(SessionCommand.removed)
         }
     }
 
@@ -244,7 +244,7 @@ public final class PeerTransport: Service {
         }
         for channel in table.stop() {
             closed.append(channel.closeFuture)
-            channel.pipeline.fireUserInboundEventTriggered(SessionOrder.stop)
+            channel.pipeline.fireUserInboundEventTriggered(SessionCommand.stop)
         }
         let all = eventLoop.makePromise(of: Void.self)
         EventLoopFuture.andAllComplete(closed, on: eventLoop).whenComplete { _ in all.succeed() }

@@ -50,7 +50,7 @@ extension XMLAttributes {
 }
 
 /// Reads the cells of one sheet of an .xlsx workbook.
-final class ExcelSheet: XMLHandler {
+final class ExcelSheet: XMLDelegate {
     private let rows: SheetRows
     private let values: ExcelValues
     private var isInData = false

@@ -93,7 +93,7 @@ struct ExcelWorkbook<Source: ByteSource>: Workbook {
 }
 
 /// The formats of an .xlsx workbook's cell styles.
-private final class ExcelStyles: XMLHandler {
+private final class ExcelStyles: XMLDelegate {
     private(set) var formats: [CellFormat] = []
     private(set) var struck: Set<Int> = []
     /// Whether each font is struck through.
@@ -134,7 +134,7 @@ private final class ExcelStyles: XMLHandler {
 }
 
 /// The shared strings of an .xlsx workbook, which its cells refer to by index.
-private final class ExcelStrings: XMLHandler {
+private final class ExcelStrings: XMLDelegate {
     private(set) var strings: [String] = []
     private(set) var struck: Set<Int> = []
     private let budget: WorkbookBudget

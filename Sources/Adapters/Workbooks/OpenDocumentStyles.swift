@@ -1,5 +1,5 @@
 /// The styles of an .ods workbook that hide a sheet or strike text through.
-final class OpenDocumentStyles: XMLHandler {
+final class OpenDocumentStyles: XMLDelegate {
     private let budget: WorkbookBudget
     private var current: String?
     private var hidden: Set<String> = []

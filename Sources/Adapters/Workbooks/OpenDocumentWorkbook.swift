@@ -38,7 +38,7 @@ struct OpenDocumentWorkbook<Source: ByteSource>: Workbook {
 }
 
 /// Reads the sheets in an .ods workbook's `content.xml`.
-private final class OpenDocumentContent: XMLHandler {
+private final class OpenDocumentContent: XMLDelegate {
     private(set) var sheets: [Sheet] = []
     private(set) var isSpreadsheet = false
 

@@ -24,7 +24,7 @@ final class WorkbookParts<Source: ByteSource> {
     func contains(_ name: String) -> Bool { files[name.lowercased()] != nil }
 
     /// Parses a whole part, if the workbook has it.
-    func read(_ name: String, into handler: any XMLHandler) throws {
+    func read(_ name: String, into handler: any XMLDelegate) throws {
         guard contains(name) else { return }
         let part = try open(name, into: handler)
         while try part.advance() {}
@@ -35,7 +35,7 @@ final class WorkbookParts<Source: ByteSource> {
         try read(name, into: Elements(body))
     }
 
-    func open(_ name: String, into handler: any XMLHandler) throws -> Part {
+    func open(_ name: String, into handler: any XMLDelegate) throws -> Part {
         guard let file = files[name.lowercased()] else { throw WorkbookProblem.damaged }
         try budget.checkPart(file.size)
         let unpacker = try Unpacker(source, file: file, in: archive, sizeLimit: .max)
@@ -61,7 +61,7 @@ final class WorkbookParts<Source: ByteSource> {
         }
     }
 
-    private final class Elements: XMLHandler {
+    private final class Elements: XMLDelegate {
         private let body: (String, XMLAttributes) throws -> Void
 
         init(_ body: @escaping (String, XMLAttributes) throws -> Void) { self.body = body }

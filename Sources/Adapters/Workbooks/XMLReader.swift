@@ -1,13 +1,13 @@
 import CExpat
 
 /// Receives the elements and text of an XML document. Names have no namespace prefix.
-protocol XMLHandler: AnyObject {
+protocol XMLDelegate: AnyObject {
     func start(_ name: String, _ attributes: XMLAttributes) throws
     func end(_ name: String) throws
     func text(_ bytes: UnsafeRawBufferPointer) throws
 }
 
-extension XMLHandler {
+extension XMLDelegate {
     func end(_ name: String) {}
     func text(_ bytes: UnsafeRawBufferPointer) {}
 }
@@ -42,13 +42,13 @@ final class XMLReader {
 
     private let parser = ExpatMemory.makeParser()
     private let memory = ExpatMemory()
-    private let handler: any XMLHandler
+    private let handler: any XMLDelegate
     private var depth = 0
     /// The size of the chunks since the last callback. Expat buffers an unfinished tag, and scans it again each time.
     private var unfinishedSize = 0
     private var failure: (any Error)?
 
-    init(_ handler: any XMLHandler) {
+    init(_ handler: any XMLDelegate) {
         self.handler = handler
         XML_SetUserData(parser, Unmanaged.passUnretained(self).toOpaque())
         XML_SetStartElementHandler(parser) { data, name, attributes in

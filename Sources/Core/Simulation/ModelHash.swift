@@ -4,7 +4,7 @@ import Replication
 /// A fast, non-cryptographic 128-bit hash for simulations. The hash gives the same result in every process.
 ///
 /// Production hashes versions with SHA-256. Models use this hash so that the module needs no dependencies.
-public struct ModelHash: Hashable, Sendable {
+public struct StandInHash: Hashable, Sendable {
     private var high: UInt64
     private var low: UInt64
 

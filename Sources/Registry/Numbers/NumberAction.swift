@@ -37,9 +37,9 @@ enum NumberAction: Sendable {
 
     /// Returns the `PortOrderExit` that this action uses to remove a number from its port order, or `nil` if the action
     /// never ends a port.
-    func exit(_ orderBook: OrderBook, _ caller: Caller) -> PortOrderExit? {
+    func exit(_ portOrderBook: PortOrderBook, _ caller: Caller) -> PortOrderExit? {
         switch self {
-        case .lock: PortOrderExit(orderBook, caller: caller)
+        case .lock: PortOrderExit(portOrderBook, caller: caller)
         case .unlock, .suspend, .resume: nil
         }
     }
@@ -70,7 +70,7 @@ extension Numbers {
             action.command(on: number, self.records.context($0), isOnHold: isOnHold)
         }
         return try await records.refereed(request) { request in
-            guard let exit = action.exit(orderBook, request.caller) else {
+            guard let exit = action.exit(portOrderBook, request.caller) else {
                 return try await records.run(command(request))
             }
             return try await exit.run(command(request), on: number)
@@ -88,9 +88,9 @@ extension Numbers {
         of commands: [Command<NumberRecord>],
         on numbers: [TelephoneNumber],
         exit: PortOrderExit? = nil
-    ) async -> [OrderReport.Result] {
+    ) async -> [JobReport.Result] {
         let results = zip(numbers, await records.runInBulk(commands)).map {
-            OrderReport.Result(number: $0, outcome: Orders.outcome($1))
+            JobReport.Result(number: $0, outcome: Jobs.outcome($1))
         }
         guard let exit else { return results }
         return await exit.rerun(commands, blockedIn: results)

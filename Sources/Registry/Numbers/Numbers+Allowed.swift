@@ -20,7 +20,9 @@ extension Numbers {
         let asker = refereed.contains(offer) ? caller.proposing : caller
         let refusal = records.refusal(for: asker, on: entry) { request in
             var command = command(for: offer, entry.record, records.context(request))
-            if let order = order.flatMap(orderBook.localPortOrder) { command = command.under(order, at: records.now) }
+            if let order = order.flatMap(portOrderBook.localPortOrder) {
+                command = command.under(order, at: records.now)
+            }
             return command.decide
         }
         // A rate limit ends soon, and its error says when.

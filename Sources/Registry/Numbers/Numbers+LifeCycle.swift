@@ -139,7 +139,7 @@ extension Numbers {
             return Command(key: RegisterKeys.key(number), decide: quarantine.decide)
         }
         return try await records.refereed(request) {
-            try await PortOrderExit(orderBook, caller: $0.caller).run(command($0), on: number)
+            try await PortOrderExit(portOrderBook, caller: $0.caller).run(command($0), on: number)
         } orPropose: {
             try await records.motion(to: .quarantine, command($0))
         }

@@ -39,7 +39,7 @@ extension Numbers {
         let policy: NumberingPolicy = policy
         for (index, number) in numbers.enumerated() {
             var record: NumberRecord? = records.newerData.read(stored[index]?.version, as: NumberRecord.self)
-            if record?.port?.isOpen == true { record = record.map { orderBook.locallySettled($0, at: now) } }
+            if record?.port?.isOpen == true { record = record.map { portOrderBook.locallySettled($0, at: now) } }
             var finding = NumberFinding(number: number)
             if let record, !record.isAvailable(at: now) {
                 finding.state = record.effectiveState(at: now)

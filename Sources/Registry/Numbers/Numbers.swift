@@ -8,7 +8,7 @@ import Wire
 /// the data that those commands need.
 public final class Numbers: Sendable {
     let records: Records
-    let orderBook: OrderBook
+    let portOrderBook: PortOrderBook
     let customers: Customers
     let routes: Routes
     var policy: NumberingPolicy { records.tables.policy.numbering }
@@ -20,7 +20,7 @@ public final class Numbers: Sendable {
     private let anonymousLookups = RateLimiter()
 
     init(
-        orderBook: OrderBook,
+        portOrderBook: PortOrderBook,
         customers: Customers,
         routes: Routes,
         quota: PoolQuota,
@@ -29,8 +29,8 @@ public final class Numbers: Sendable {
         certificates: any NumberCertificateChecking,
         endedCertificates: EndedCertificates
     ) {
-        records = orderBook.records
-        self.orderBook = orderBook
+        records = portOrderBook.records
+        self.portOrderBook = portOrderBook
         self.customers = customers
         self.routes = routes
         self.quota = quota
@@ -152,7 +152,8 @@ public final class Numbers: Sendable {
     package func callerName(of number: TelephoneNumber, caller: Caller) throws(RequestFailure) -> String? {
         try records.authorize(.showNumber, caller: caller, resource: .init(number: number))
         // The name is for display, so not even the number's carrier gets a former subscriber's name.
-        guard let record = orderBook.localNumber(RegisterKeys.key(number), at: records.now), record.isInService else {
+        guard let record = portOrderBook.localNumber(RegisterKeys.key(number), at: records.now), record.isInService
+        else {
             return nil
         }
         return record.deliveredCNAM(for: caller)
@@ -299,7 +300,7 @@ public final class Numbers: Sendable {
     /// Brings a number that was just read up to date, first writing any port transition that a deadline or a port order
     /// has caused.
     private func completed(_ entry: Versioned<NumberRecord>) async throws(RequestFailure) -> Versioned<NumberRecord> {
-        if let id = entry.record.boundOrder { return try await orderBook.settled(entry, under: id) }
+        if let id = entry.record.boundOrder { return try await portOrderBook.settled(entry, under: id) }
         guard entry.record.settled(at: records.now) != entry.record,
             !records.forks.freezes(RegisterKeys.key(entry.record.number))
         else { return entry }

@@ -159,9 +159,9 @@ struct Reclaims {
     }
 }
 
-extension Orders {
+extension Jobs {
     /// Counts the numbers that an order has just reclaimed without their erased data or their removed customer.
-    package func partlyRestored(by order: Order, _ results: [OrderReport.Result]) -> Int {
+    package func partlyRestored(by order: JobSpec, _ results: [JobReport.Result]) -> Int {
         guard order.operation == .reclaim || order.operation == .undo else { return 0 }
         return results.count {
             $0.isDone

@@ -53,7 +53,7 @@ extension Ports {
         of id: CustomerID,
         portID: String?,
         _ request: RegistryRequest
-    ) async throws(RequestFailure) -> [OrderReport.Result] {
+    ) async throws(RequestFailure) -> [JobReport.Result] {
         let numbers = try await allNumbers(of: id, for: .cancelPort, request.caller)
         let context = context(forMany: request)
         // A number that the first attempt took out of an order can be in a newer port by the time of a retry.
@@ -81,7 +81,7 @@ extension Ports {
         }
         guard portID == nil || !attempts.isEmpty else { throw .rejected(.notFound) }
         let pending = attempts.filter { if case .rejected(.portState) = $0.outcome { false } else { true } }
-        let exit = PortOrderExit(orderBook, caller: request.caller, rememberedAs: removal.id)
+        let exit = PortOrderExit(portOrderBook, caller: request.caller, rememberedAs: removal.id)
         return await exit.cancel(blockedIn: pending)
     }
 
@@ -91,13 +91,13 @@ extension Ports {
         of id: CustomerID,
         isLocked: Bool,
         _ request: RegistryRequest
-    ) async throws(RequestFailure) -> [OrderReport.Result] {
+    ) async throws(RequestFailure) -> [JobReport.Result] {
         let action: NumberAction = isLocked ? .lock(nil) : .unlock(nil)
         let all = try await allNumbers(of: id, for: isLocked ? .lockNumber : .unlockNumber, request.caller)
         let context = context(forMany: request)
         let commands = all.map { action.command(on: $0, context) }
         let results = await runInParts(commands, on: all)
-        guard let exit = action.exit(orderBook, request.caller) else { return results }
+        guard let exit = action.exit(portOrderBook, request.caller) else { return results }
         return await exit.rerun(commands, blockedIn: results)
     }
 
@@ -106,8 +106,8 @@ extension Ports {
     private func runInParts(
         _ commands: [Command<NumberRecord>],
         on numbers: [TelephoneNumber]
-    ) async -> [OrderReport.Result] {
-        var results: [OrderReport.Result] = []
+    ) async -> [JobReport.Result] {
+        var results: [JobReport.Result] = []
         for part in commands.indices.chunks(ofCount: records.limits.pageSize) {
             results += await self.numbers.results(of: Array(commands[part]), on: Array(numbers[part]))
         }

@@ -10,7 +10,7 @@ public struct IssuedCustomerPIN: Sendable {
     /// some of the numbers, because only that attempt knew that PIN.
     package let pin: PINText?
     /// The outcome for each number.
-    public let results: [OrderReport.Result]
+    public let results: [JobReport.Result]
     /// Whether an earlier attempt of the request set a different PIN.
     package let isReplay: Bool
 }
@@ -54,10 +54,10 @@ extension Ports {
             return Command(key: RegisterKeys.key(number), decide: set.decide)
         }
         var isOther = false
-        var results: [OrderReport.Result] = []
+        var results: [JobReport.Result] = []
         for (number, answer) in zip(chosen, await records.runInBulk(commands)) {
             if case .other(.success(let entry)) = answer, entry.record.pin?.hash != hash { isOther = true }
-            results.append(.init(number: number, outcome: Orders.outcome(answer)))
+            results.append(.init(number: number, outcome: Jobs.outcome(answer)))
         }
         let count = results.count { $0.outcome.isDone }
         if count > 0, !isOther { tell(id, count) }

@@ -19,7 +19,7 @@ extension Ports {
     {
         // The local record only chooses where to try first. An order refuses a number that has left it, and a number's
         // record refuses the step if the number is in an order.
-        let order: Identifier? = orderBook.localNumber(RegisterKeys.key(number), at: records.now)?.boundOrder
+        let order: Identifier? = portOrderBook.localNumber(RegisterKeys.key(number), at: records.now)?.boundOrder
         return try await self.step(on: number, in: order, request) { id in
             try await throughOrder(number, request) { request in
                 guard !step.routing.replacesAll else { throw RequestFailure.rejected(.portOrdered(id)) }
@@ -99,7 +99,7 @@ extension Ports {
             try self.change(step, numbers, remarks: remarks, calendar(of: order), request)
         }
         change.seenReschedulings = seenReschedulings
-        change.customer = await orderBook.customer(of: numbers, for: caller)
+        change.customer = await portOrderBook.customer(of: numbers, for: caller)
         if step == .approve(), !isForOneNumber, order.agreed.isEmpty, records.mayCompare(caller, as: order.losing),
             let approved = change.numbers, let verdict = await records.verdict(on: order),
             approved == verdict.numbers(where: { $0 == .match })
@@ -137,7 +137,7 @@ extension Ports {
         let changed = try await records.run(refusingRemark(step, beyond: PortRecord.byteLimit, command))
         if !records.isDryRun, changed.record.hasLooseEnds {
             let affected: [TelephoneNumber] = (change.numbers ?? order.numbers) + change.mismatched
-            await orderBook.settleFirst([TelephoneNumber].sortedOnce(affected), under: changed.record)
+            await portOrderBook.settleFirst([TelephoneNumber].sortedOnce(affected), under: changed.record)
         }
         guard caller.role.isServed else { return try await records.shown(changed, at: key, to: request) }
         return changed.map { $0.visible(to: caller, owning: change.numbers ?? []) }

@@ -6,7 +6,7 @@ import Wire
 public final class Ports: Sendable {
     let records: Records
     let numbers: Numbers
-    var orderBook: OrderBook { numbers.orderBook }
+    var portOrderBook: PortOrderBook { numbers.portOrderBook }
     let routes: Routes
     let secrets: Secrets
     let allowance: PINAllowance

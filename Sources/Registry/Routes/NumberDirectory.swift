@@ -33,7 +33,7 @@ public final class NumberDirectory: Sendable {
             throw .rejected(.rateLimited(until: until))
         }
         let now = records.now
-        guard let record = routes.orderBook.localNumber(RegisterKeys.key(number), at: now),
+        guard let record = routes.portOrderBook.localNumber(RegisterKeys.key(number), at: now),
             let ocn = routes.route(of: number).ocn
         else {
             throw records.newerData.isFound ? .unreadable : .rejected(.notAssigned)

@@ -13,7 +13,7 @@ extension Routes {
     /// Returns a number's route if the number is ported or has a different LRN than its block gives it.
     public func exception(for number: TelephoneNumber) -> Exception? {
         let now = records.now
-        guard let record = orderBook.localNumber(RegisterKeys.key(number), at: now) else { return nil }
+        guard let record = portOrderBook.localNumber(RegisterKeys.key(number), at: now) else { return nil }
         let own = route(of: number, record: record, at: now)
         guard own.ocn != nil, own.isPorted || own.lrn != route(of: number, record: nil, at: now).lrn else { return nil }
         return Exception(route: own, since: record.settled(at: now).carrierSince)

@@ -100,7 +100,7 @@ extension Routes {
     /// Applies a port that is due.
     func settled(_ record: NumberRecord) -> NumberRecord {
         let now = records.now
-        guard record.port?.dueAt ?? .latest <= now, let order = record.boundOrder.flatMap(orderBook.localPortOrder)
+        guard record.port?.dueAt ?? .latest <= now, let order = record.boundOrder.flatMap(portOrderBook.localPortOrder)
         else { return record.settled(at: now) }
         return record.settled(at: now, under: order)
     }

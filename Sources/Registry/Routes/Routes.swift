@@ -13,13 +13,13 @@ public final class Routes: Sendable {
     }
 
     let records: Records
-    let orderBook: OrderBook
+    let portOrderBook: PortOrderBook
     /// See `NumberingPolicy.routesByBlock`.
     var routesByBlock: Bool { records.tables.policy.routesByBlock }
 
-    init(records: Records, orderBook: OrderBook) {
+    init(records: Records, portOrderBook: PortOrderBook) {
         self.records = records
-        self.orderBook = orderBook
+        self.portOrderBook = portOrderBook
     }
 
     /// Whether this node's replica can serve queries. Check it after the lookups, which may find unreadable data.
@@ -57,7 +57,7 @@ public final class Routes: Sendable {
     public func entry(of number: TelephoneNumber) -> Entry {
         let now = records.now
         // A port that is due takes effect here even if no node has recorded its completion yet.
-        let record = orderBook.localNumber(RegisterKeys.key(number), at: now)
+        let record = portOrderBook.localNumber(RegisterKeys.key(number), at: now)
         let route = route(of: number, record: record, at: now)
         guard let record, route.ocn != nil else { return Entry(route: route, reachability: [], type: nil) }
         return Entry(route: route, reachability: record.servedReachability, type: record.type)

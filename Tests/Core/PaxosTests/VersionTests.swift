@@ -32,7 +32,7 @@ struct VersionTests {
 
     @Test("The model's hash is the same in every process")
     func hashIsFixed() {
-        var hash = ModelHash(seed: 7)
+        var hash = StandInHash(seed: 7)
         hash.combine(1)
         hash.combine([1, 2, 3, 4, 5, 6, 7, 8, 9])
         #expect(hash.value == ValueHash(high: 0x682C_7569_FC9B_6568, low: 0x6074_2770_460F_D244))

@@ -41,7 +41,7 @@ struct EndpointGrowthTests {
                 for endpoint in EndpointDetails.declared {
                     try await growth.measure("\(endpoint.name) by \(role)", at: core.registers) {
                         _ = try await samples.send(endpoint, as: token)
-                        await core.registry.orders.waitForJobs()
+                        await core.registry.jobs.waitForJobs()
                     }
                 }
             }

@@ -26,9 +26,9 @@ struct FigureTests {
     }
 
     private func sell(_ count: Int, from first: String, by caller: Caller? = nil) async throws {
-        let order = Order(operation: .allocate, selection: .range(first: RegistryFixture.number(first), count: count))
+        let order = JobSpec(operation: .allocate, selection: .range(first: RegistryFixture.number(first), count: count))
         let request = RegistryFixture.request(first, caller ?? api.core.verizonCaller)
-        _ = try await api.core.registry.orders.place(order, request)
+        _ = try await api.core.registry.jobs.place(order, request)
     }
 
     private func handOver(_ number: String, as token: String, to ocn: String) async throws {

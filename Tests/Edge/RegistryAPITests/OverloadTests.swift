@@ -91,7 +91,7 @@ struct OverloadTests {
     func job() async throws {
         refuseWrites()
         #expect(try await order(#", "job": true"#).status == 202)
-        await api.core.registry.orders.waitForJobs()
+        await api.core.registry.jobs.waitForJobs()
         #expect(try await api.must(.get, "/v1/orders/order", as: api.core.verizonToken)["counts"]?["done"] == 3)
     }
 

@@ -31,7 +31,7 @@ struct SampleRequests {
         ids["ocns"] = added["fingerprint"]?.string
         _ = try await api.addUser("ann@acme.example", to: ids["customers"] ?? "", as: own)
         _ = try await api.ask(.post, "/v1/orders", as: own, Self.bodies["POST /v1/orders"], key: "job")
-        await api.core.registry.orders.waitForJobs()
+        await api.core.registry.jobs.waitForJobs()
         self.api = api
         self.ids = ids
     }

@@ -61,8 +61,8 @@ struct VariantTests {
 
     @Test("The contract has every state of a job, every operation of an order and every type of event")
     func names() {
-        #expect(API.OrderJob.State.allCases.map(\.rawValue) == OrderJob.Step.allCases.map(\.rawValue))
-        #expect(API.Order.Operation.allCases.map(\.rawValue) == Order.Operation.allCases.map(\.rawValue))
+        #expect(API.OrderJob.State.allCases.map(\.rawValue) == BulkJob.Step.allCases.map(\.rawValue))
+        #expect(API.Order.Operation.allCases.map(\.rawValue) == JobSpec.Operation.allCases.map(\.rawValue))
         let types =
             NumberEvent.Kind.allCases.map { "number." + $0.rawValue } + ["port.remark", "port.reversal", "test"]
         #expect(API.HookEvent.Kind.allCases.map(\.rawValue) == types)

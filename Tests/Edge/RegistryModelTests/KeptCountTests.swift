@@ -15,11 +15,11 @@ struct KeptCountTests {
         fixture = try await RegistryFixture()
     }
 
-    private func order(_ operation: Order.Operation, _ first: UInt64, count: Int, by caller: Caller) async {
+    private func order(_ operation: JobSpec.Operation, _ first: UInt64, count: Int, by caller: Caller) async {
         let number = RegistryFixture.number("+\(first)")
         let request = RegistryRequest(id: registry.records.identifiers.requestID(), caller: caller)
-        _ = try? await registry.orders.place(
-            Order(operation: operation, selection: .range(first: number, count: count)),
+        _ = try? await registry.jobs.place(
+            JobSpec(operation: operation, selection: .range(first: number, count: count)),
             request
         )
     }
@@ -133,8 +133,11 @@ struct KeptCountTests {
             return page.map { ($0.items[0].utilization.assigned, $0.asOf) }
         }
         func allocate(from first: String) async throws {
-            let order = Order(operation: .allocate, selection: .range(first: RegistryFixture.number(first), count: 200))
-            _ = try await fixture.registry.orders.place(order, RegistryFixture.request(first, fixture.verizonCaller))
+            let order = JobSpec(
+                operation: .allocate,
+                selection: .range(first: RegistryFixture.number(first), count: 200)
+            )
+            _ = try await fixture.registry.jobs.place(order, RegistryFixture.request(first, fixture.verizonCaller))
         }
         try await allocate(from: "+12122200000")
         #expect(await report(isImpatient: true) == nil)

@@ -76,8 +76,8 @@ struct ModelTests {
 
     /// The spare seeds are tried only while a route has not succeeded yet, so that coverage does not depend on luck.
     @discardableResult
-    private func runWorlds(_ seeds: [UInt64], spares: [UInt64] = []) async throws -> RouteCoverage {
-        var coverage = RouteCoverage()
+    private func runWorlds(_ seeds: [UInt64], spares: [UInt64] = []) async throws -> EndpointCoverage {
+        var coverage = EndpointCoverage()
         var violations: [Rule: Violation] = [:]
         for seed in seeds + spares.filter({ !seeds.contains($0) }) where seeds.contains(seed) || !coverage.gaps.isEmpty
         {

@@ -1,5 +1,5 @@
 /// Tracks which of the router's routes the worlds have called, so that a new route cannot go untested.
-struct RouteCoverage {
+struct EndpointCoverage {
     /// What must happen in some world, because a route can succeed without it.
     enum Milestone: String, CaseIterable {
         case merged = "A merger moved a number"
@@ -46,7 +46,7 @@ struct RouteCoverage {
         if reply.isSuccess, !request.isDryRun { succeeded.insert(request.route) }
     }
 
-    mutating func merge(_ other: RouteCoverage) {
+    mutating func merge(_ other: EndpointCoverage) {
         routes.formUnion(other.routes)
         succeeded.formUnion(other.succeeded)
         milestones.formUnion(other.milestones)

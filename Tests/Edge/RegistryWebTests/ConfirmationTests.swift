@@ -17,7 +17,7 @@ import Testing
         "/port-orders/{id}/approve", "/port-orders/{id}/now", "/numbers/{number}/reverse", "/port-orders/{id}/reverse",
     ]
 
-    /// Routes that only read, add, restore, or answer a request, and routes that take a password or a code.
+    /// Routes that only read, add, restore, or answer a request, and handlers that take a password or a code.
     private static let harmless: Set<String> = [
         "/theme", "/lookup", "/find", "/import", "/import/upload", "/imports/{id}/preview", "/import/file",
         "/erase/review", "/mergers/review", "/policy/review", "/orders/{id}/undo",
@@ -61,15 +61,15 @@ import Testing
 
     @Test("Every form is previewed, reviewed or harmless")
     func classified() {
-        let routes = RegistryWeb.routes(web.site, web.core.registry).filter { $0.method == .post }.map(\.path)
-        let lists = Array(PageRoute.previewed) + Array(Self.reviewed) + Array(Self.harmless)
-        #expect(Set(routes).subtracting(lists).isEmpty, "decide whether these forms can lose something")
-        #expect(Set(lists).subtracting(routes).isEmpty && lists.count == Set(lists).count)
+        let handlers = RegistryWeb.handlers(web.site, web.core.registry).filter { $0.method == .post }.map(\.path)
+        let lists = Array(PageHandler.previewed) + Array(Self.reviewed) + Array(Self.harmless)
+        #expect(Set(handlers).subtracting(lists).isEmpty, "decide whether these forms can lose something")
+        #expect(Set(lists).subtracting(handlers).isEmpty && lists.count == Set(lists).count)
     }
 
     @Test("Every form of a previewed route asks for its preview")
     func marked() async throws {
-        let patterns = PageRoute.previewed.map { $0.split(separator: "/") }
+        let patterns = PageHandler.previewed.map { $0.split(separator: "/") }
         let pages = [
             number, "/my-numbers", "/customers/A-1077", "/people", "/me", "/ocns/9104", "/area-codes/\(home.code)-212",
         ]

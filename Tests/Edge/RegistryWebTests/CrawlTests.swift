@@ -36,11 +36,11 @@ struct CrawlTests {
         porting.allowsChosenPINs = true
         let web = try await WebFixture(policy: NumberingPolicy(allowsFictionalNumbers: true), porting: porting)
         let registry = web.core.registry
-        let order = Order(
+        let order = JobSpec(
             operation: .allocate,
             selection: .range(first: RegistryFixture.number("+12122201000"), count: 120)
         )
-        _ = try await registry.orders.place(order, RegistryFixture.request("many", web.core.verizonCaller))
+        _ = try await registry.jobs.place(order, RegistryFixture.request("many", web.core.verizonCaller))
         for (line, verb) in [(1_001, "suspend"), (1_002, "release"), (1_003, "lock")] {
             #expect(try await web.post("/numbers/+1212220\(line)/\(verb)", as: .carrier).status == 303)
         }

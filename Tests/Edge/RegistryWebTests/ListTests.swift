@@ -13,8 +13,8 @@ struct ListTests {
     /// Allocates numbers from +1 212 221 0000 on, which follow the fixture's one number.
     private func allocate(_ count: Int) async throws {
         let first = RegistryFixture.number("+12122210000")
-        let order = Order(operation: .allocate, selection: .range(first: first, count: count))
-        _ = try await web.core.registry.orders.place(order, RegistryFixture.request("many", web.core.verizonCaller))
+        let order = JobSpec(operation: .allocate, selection: .range(first: first, count: count))
+        _ = try await web.core.registry.jobs.place(order, RegistryFixture.request("many", web.core.verizonCaller))
     }
 
     private func page(_ path: String, as visitor: WebFixture.Visitor = .carrier) async throws -> String {
@@ -75,9 +75,9 @@ struct ListTests {
     func veryLong() async throws {
         for start in 0..<13 {
             let first = RegistryFixture.number("+1212\(320 + start)0000")
-            let order = Order(operation: .allocate, selection: .range(first: first, count: 1_000))
+            let order = JobSpec(operation: .allocate, selection: .range(first: first, count: 1_000))
             let request = RegistryFixture.request("part-\(start)", web.core.verizonCaller)
-            _ = try await web.core.registry.orders.place(order, request)
+            _ = try await web.core.registry.jobs.place(order, request)
         }
         let total = /list-total">([^<]*)</
         let before = try #require(try await page("/numbers").firstMatch(of: total)?.1)
@@ -90,11 +90,11 @@ struct ListTests {
     func aged() async throws {
         try await allocate(60)
         let caller = web.core.verizonCaller
-        let order = Order(
+        let order = JobSpec(
             operation: .release,
             selection: .range(first: RegistryFixture.number("+12122210000"), count: 5)
         )
-        _ = try await web.core.registry.orders.place(order, RegistryFixture.request("release", caller))
+        _ = try await web.core.registry.jobs.place(order, RegistryFixture.request("release", caller))
         func total(_ caller: Caller) async throws -> ListTotal {
             try await web.core.registry.numbers.count(HoldingsQuery(limit: 1), caller: caller)
         }

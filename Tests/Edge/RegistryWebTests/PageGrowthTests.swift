@@ -25,8 +25,8 @@ struct PageGrowthTests {
         for size in RowGrowth.sizes {
             let web = try await WebFixture(limits: RegistryFixture.smallLimits)
             try await web.core.grow(by: size)
-            let routes = RegistryWeb.routes(web.site, web.core.registry).filter { $0.method == .get }
-            let paths = routes.filter { !RoleTests.streams.contains($0.path) }.map { RoleTests.path($0, web) }
+            let handlers = RegistryWeb.handlers(web.site, web.core.registry).filter { $0.method == .get }
+            let paths = handlers.filter { !RoleTests.streams.contains($0.path) }.map { RoleTests.path($0, web) }
             for visitor in [WebFixture.Visitor.ocnManager, .systemAdministrator, .customer] {
                 for path in Set(paths + Self.searches).sorted() {
                     try await growth.measure("\(path) as \(visitor)", at: web.core.registers) {
@@ -49,12 +49,12 @@ struct PageGrowthTests {
         let user = try #require(
             registry.records.tables.accounts.all(in: .everybody(nil)).first { $0.record.mail == mail }?.record.customer
         )
-        let order = Order(
+        let order = JobSpec(
             operation: .allocate,
             selection: .range(first: RegistryFixture.number("+14153090000"), count: 250)
         )
         let author = Caller(role: .carrier, ocn: caller.ocn, actor: mail.text)
-        _ = try await registry.orders.place(order, RegistryFixture.request("busy", author))
+        _ = try await registry.jobs.place(order, RegistryFixture.request("busy", author))
         _ = try await registry.customers.remove(user, RegistryFixture.request("remove", caller))
         let review = try await web.post("/erase/review", as: .ocnManager, ["kind": "account", "record": mail.text]).text
         #expect(review.contains("will be removed from any other record"), "\(review)")
@@ -80,8 +80,8 @@ struct PageGrowthTests {
         let web = try await WebFixture(limits: limits)
         let (numbers, caller) = (web.core.registry.numbers, web.core.verizonCaller)
         let first = RegistryFixture.number("+14153000000")
-        let order = Order(operation: .allocate, selection: .range(first: first, count: 1_200))
-        _ = try await web.core.registry.orders.place(order, RegistryFixture.request("all", caller))
+        let order = JobSpec(operation: .allocate, selection: .range(first: first, count: 1_200))
+        _ = try await web.core.registry.jobs.place(order, RegistryFixture.request("all", caller))
         for step in 0..<400 {
             let changes = try NumberChanges(["cnam": step == 399 ? "RED FOX" : ["RED HEN", "OLD FOX"][step % 2]])
             let number = try #require(first.advanced(by: 3 * step))

@@ -261,8 +261,8 @@ struct TaskTests {
     func paging() async throws {
         let web = try await WebFixture()
         let first = RegistryFixture.number("+12122201000")
-        let order = Order(operation: .allocate, selection: .range(first: first, count: 230))
-        _ = try await web.core.registry.orders.place(order, RegistryFixture.request("many", web.core.verizonCaller))
+        let order = JobSpec(operation: .allocate, selection: .range(first: first, count: 230))
+        _ = try await web.core.registry.jobs.place(order, RegistryFixture.request("many", web.core.verizonCaller))
         func numbers(_ reply: WebFixture.Reply) -> [String] {
             reply.text.matches(of: /href="\/numbers\/(\+1[0-9]{10})">/).map { String($0.1) }
         }

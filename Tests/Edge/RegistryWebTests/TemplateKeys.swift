@@ -2,7 +2,7 @@ import NIOCore
 import RegistryWeb
 import Testing
 
-/// Fails every test whose page prints a key that its model lacks, which Mustache would silently leave out.
+/// Fails every test whose page prints a key that its display lacks, which Mustache would silently leave out.
 enum TemplateKeys {
     /// A byte that no page has.
     private static let mark: UInt8 = 0x1E

@@ -182,7 +182,7 @@ struct WebFixture: Sendable {
 
     /// Waits for the end of the carrier's job, and returns its page.
     func endedJob(at path: String) async throws -> String {
-        await core.registry.orders.waitForJobs()
+        await core.registry.jobs.waitForJobs()
         let page = try await ask(.get, path, as: .carrier)
         #expect(page.status == 200 && !page.text.contains("data-reload"))
         return page.text

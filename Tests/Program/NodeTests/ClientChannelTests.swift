@@ -60,7 +60,7 @@ struct ClientChannelTests {
     @Test("Parts of a response arrive as they are written")
     func streaming() async throws {
         let (received, tell) = AsyncStream.makeStream(of: Void.self)
-        let answer: ClientChannel.RequestHandler = { _, _ in
+        let answer: ClientChannel.Respond = { _, _ in
             let body = ResponseBody { writer in
                 try await writer.write(ByteBuffer(string: "first"))
                 _ = await received.first { true }
@@ -80,7 +80,7 @@ struct ClientChannelTests {
     @Test("A response waits for a slow client, and ends when the client disconnects")
     func slowAndGone() async throws {
         let (ends, ended) = AsyncStream.makeStream(of: Int.self)
-        let answer: ClientChannel.RequestHandler = { _, _ in
+        let answer: ClientChannel.Respond = { _, _ in
             let body = ResponseBody { writer in
                 var written = 0
                 defer { ended.yield(written) }
@@ -101,7 +101,7 @@ struct ClientChannelTests {
     @Test("A response ends when its connection closes, even with buffer space left")
     func goneWithRoom() async throws {
         let (failures, failed) = AsyncStream.makeStream(of: Bool.self)
-        let answer: ClientChannel.RequestHandler = { _, channel in
+        let answer: ClientChannel.Respond = { _, channel in
             let body = ResponseBody { writer in
                 try await channel.close()
                 let written: Void? = try? await writer.write(ByteBuffer(string: "x"))
@@ -117,7 +117,7 @@ struct ClientChannelTests {
 
     @Test("A table's reader learns that its client has left", .timeLimit(.minutes(1)), arguments: [1, 200_000])
     func departure(size: Int) async throws {
-        let answer: ClientChannel.RequestHandler = { [echo] request, channel in
+        let answer: ClientChannel.Respond = { [echo] request, channel in
             #expect(!Reading.isAbandoned)
             let response = await echo(request, channel)
             // A reader polls too.
@@ -134,7 +134,7 @@ struct ClientChannelTests {
 
     @Test("Headers from one request do not leak into the next")
     func headers() async throws {
-        let answer: ClientChannel.RequestHandler = { request, _ in
+        let answer: ClientChannel.Respond = { request, _ in
             let fields = request.headers.map { "\($0.name.canonicalName)=\($0.value)" }
             let text = ([request.head.authority ?? "-", request.uri.path] + fields).joined(separator: " ")
             return Response(status: .ok, body: ResponseBody(byteBuffer: ByteBuffer(string: text)))
@@ -165,7 +165,7 @@ struct ClientChannelTests {
         arguments: [0, 65_536, 65_537, 8 << 20]
     )
     func lastAnswer(size: Int) async throws {
-        let answer: ClientChannel.RequestHandler = { _, _ in
+        let answer: ClientChannel.Respond = { _, _ in
             let body = ResponseBody(byteBuffer: ByteBuffer(repeating: 0x78, count: size))
             return Response(status: .created, headers: [.location: "/é\r\nA: b"], body: body)
         }
@@ -179,7 +179,7 @@ struct ClientChannelTests {
 
     @Test("A stopping server finishes the requests in progress, and then closes the connection")
     func stopping() async throws {
-        let answer: ClientChannel.RequestHandler = { [echo] request, channel in
+        let answer: ClientChannel.Respond = { [echo] request, channel in
             channel.pipeline.fireUserInboundEventTriggered(ChannelShouldQuiesceEvent())
             return await echo(request, channel)
         }
@@ -194,7 +194,7 @@ struct ClientChannelTests {
 
             func flush(context: ChannelHandlerContext) {}
         }
-        let answer: ClientChannel.RequestHandler = { [echo] request, channel in
+        let answer: ClientChannel.Respond = { [echo] request, channel in
             try? await channel.pipeline.addHandler(Stuck(), position: .first)
             channel.pipeline.fireUserInboundEventTriggered(ChannelShouldQuiesceEvent())
             return await echo(request, channel)
@@ -240,7 +240,7 @@ struct ClientChannelTests {
     // MARK: A server, and a client that writes what a test specifies
 
     /// Answers with the path and the size of the request's body.
-    private let echo: ClientChannel.RequestHandler = { request, _ in
+    private let echo: ClientChannel.Respond = { request, _ in
         let body = try? await request.body.collect(upTo: 1 << 20)
         let text = "\(request.uri.path) \(body?.readableBytes ?? -1)"
         return Response(
@@ -252,7 +252,7 @@ struct ClientChannelTests {
 
     /// Everything that the server sends until it closes the connection; `then` is called once `text` has arrived.
     private func conversation(
-        _ answer: @escaping ClientChannel.RequestHandler,
+        _ answer: @escaping ClientChannel.Respond,
         until text: String = "",
         leaves: Bool = false,
         _ send: @escaping @Sendable (Client) async throws -> Void,

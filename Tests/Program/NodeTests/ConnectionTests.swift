@@ -26,12 +26,12 @@ struct ConnectionTests {
         return ConnectionTable(limits: limits)
     }
 
-    private let ok: ClientChannel.RequestHandler = { request, _ in
+    private let ok: ClientChannel.Respond = { request, _ in
         _ = try? await request.body.collect(upTo: 1 << 20)
         return Response(status: .ok)
     }
 
-    private let endless: ClientChannel.RequestHandler = { _, _ in
+    private let endless: ClientChannel.Respond = { _, _ in
         let body = ResponseBody { writer in
             while true { try await writer.write(ByteBuffer(repeating: 0x78, count: 1 << 16)) }
         }
@@ -105,7 +105,7 @@ struct ConnectionTests {
         limits.idle = .seconds(2)
         let table = ConnectionTable(limits: limits)
         let (starts, started) = AsyncStream.makeStream(of: Void.self)
-        let answer: ClientChannel.RequestHandler = { request, channel in
+        let answer: ClientChannel.Respond = { request, channel in
             guard request.uri.path == "/" else { return Response(status: .created) }
             // Queued work keeps the event loop from its sockets for longer than the idle timeout.
             @Sendable func spin(until end: NIODeadline) {
@@ -128,7 +128,7 @@ struct ConnectionTests {
     func slowResponse() async throws {
         var limits = Self.table().limits
         (limits.transfer, limits.idle) = (.milliseconds(50), .milliseconds(50))
-        let slow: ClientChannel.RequestHandler = { _, _ in
+        let slow: ClientChannel.Respond = { _, _ in
             try? await Task.sleep(for: .milliseconds(300))
             return Response(status: .ok)
         }
@@ -145,7 +145,7 @@ struct ConnectionTests {
     func stalledReader(request: String) async throws {
         let table = Self.table(shortening: .readerTimeout)
         let (starts, started) = AsyncStream.makeStream(of: Void.self)
-        let answer: ClientChannel.RequestHandler = { [endless] request, channel in
+        let answer: ClientChannel.Respond = { [endless] request, channel in
             started.finish()
             return await endless(request, channel)
         }
@@ -162,7 +162,7 @@ struct ConnectionTests {
     func canceledWrite() async throws {
         let table = Self.table()
         let (ends, ended) = AsyncStream.makeStream(of: Void.self)
-        let answer: ClientChannel.RequestHandler = { [endless] request, channel in
+        let answer: ClientChannel.Respond = { [endless] request, channel in
             let body = await endless(request, channel).body
             let canceled = ResponseBody { writer in
                 withUnsafeCurrentTask { $0?.cancel() }
@@ -216,7 +216,7 @@ struct ConnectionTests {
         let (gate, opener) = AsyncStream.makeStream(of: Void.self)
         let opening = Task { for await _ in gate {} }
         let (starts, started) = AsyncStream.makeStream(of: Void.self)
-        let answer: ClientChannel.RequestHandler = { request, _ in
+        let answer: ClientChannel.Respond = { request, _ in
             if request.uri.path == "/held" {
                 started.yield()
                 await opening.value

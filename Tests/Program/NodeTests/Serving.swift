@@ -8,7 +8,7 @@ import Testing
 
 /// Runs a client listener on loopback while `body` runs, and then shuts it down gracefully.
 func serving<Result>(
-    _ answer: @escaping ClientChannel.RequestHandler,
+    _ answer: @escaping ClientChannel.Respond,
     connections: ConnectionTable = ConnectionTable(),
     _ body: (_ listener: any Channel) async throws -> Result
 ) async throws -> Result {

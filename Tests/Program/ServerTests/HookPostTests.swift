@@ -376,11 +376,11 @@ struct HookPostTests {
         try await server.run { address in
             let caller = cluster.fixture.verizonCaller
             try await cluster.addHook(address, caller)
-            let order = Order(
+            let order = JobSpec(
                 operation: .allocate,
                 selection: .range(first: RegistryFixture.number("+12122201000"), count: 200)
             )
-            _ = try await cluster.fixture.registry.orders.place(order, RegistryFixture.request("many", caller))
+            _ = try await cluster.fixture.registry.jobs.place(order, RegistryFixture.request("many", caller))
             let post = try cluster.post(cluster.fixture.registry, room: 50)
             isDown.isOn = true
             await Self.work(post)

@@ -36,8 +36,8 @@ struct HookPriorityTests {
                 room: 20
             )
             let first = RegistryFixture.number("+12122201000")
-            let order = Order(operation: .allocate, selection: .range(first: first, count: 150))
-            _ = try await registry.orders.place(order, RegistryFixture.request("many", verizon))
+            let order = JobSpec(operation: .allocate, selection: .range(first: first, count: 150))
+            _ = try await registry.jobs.place(order, RegistryFixture.request("many", verizon))
             while await dispatcher.feed.step() {}
             fixture.clock.advance(seconds: 1)
             let request = RegistryFixture.request("port", fixture.telnyxCaller)

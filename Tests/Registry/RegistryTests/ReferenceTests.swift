@@ -95,7 +95,7 @@ struct ReferenceTests {
                 changes: try NumberChanges(["reference": "", "cnam": caller.role.rawValue.prefix(9).uppercased()])
             )
             let request = RegistryFixture.request("i-\(caller.role)", caller)
-            let report = try await fixture.registry.orders.importNumbers([row], request)
+            let report = try await fixture.registry.jobs.importNumbers([row], request)
             #expect(report.changed == 1)
             guard case .held(let entry) = try await fixture.registry.numbers.show(number, caller: fixture.verizonCaller)
             else { throw Unexpected() }

@@ -12,7 +12,7 @@ public struct RegisterOutcome: Hashable, Sendable {
 
 extension RegisterSpace {
     func outcome(of state: ModelState) -> RegisterOutcome {
-        var hash = ModelHash()
+        var hash = StandInHash()
         let held = (0..<model.voters).map { voter -> [UInt64] in
             let holder = voters[state[voter]]
             if model.crashes > 0 { return words(of: holder.disk.accepted) }

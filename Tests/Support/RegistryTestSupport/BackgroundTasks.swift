@@ -31,7 +31,7 @@ extension Deactivations {
     package func workOnce() async { await scheduler.runOnce(steps) }
 }
 
-extension Orders {
+extension Jobs {
     package func resumeJobs() async { await scheduler.runOnce(jobs) }
 
     /// Waits until the jobs that this node is running have ended or stopped. Unlike `resumeJobs`, it starts none.

@@ -75,8 +75,8 @@ package final class CustomerWorld: Sendable {
     package func allocate(_ count: Int, to customer: CustomerID) async throws -> [TelephoneNumber] {
         let numbers = numbers(count)
         let changes = try NumberChanges(["customer": customer.description])
-        let order = Order(operation: .allocate, selection: .numbers(numbers), changes: changes)
-        let report = try await fixture.registry.orders.place(order, request(fixture.verizonCaller))
+        let order = JobSpec(operation: .allocate, selection: .numbers(numbers), changes: changes)
+        let report = try await fixture.registry.jobs.place(order, request(fixture.verizonCaller))
         guard report.results.allSatisfy(\.isDone) else { throw FixtureError() }
         return numbers
     }
@@ -111,10 +111,10 @@ package final class CustomerWorld: Sendable {
     }
 
     /// Submits an order as a job and waits for its end.
-    package func finish(_ order: Order, _ request: RegistryRequest) async throws -> OrderJob {
-        let orders = fixture.registry.orders
-        _ = try await orders.submit(order, request)
-        await orders.waitForJobs()
-        return try await orders.job(request.id, caller: request.caller)
+    package func finish(_ order: JobSpec, _ request: RegistryRequest) async throws -> BulkJob {
+        let jobs = fixture.registry.jobs
+        _ = try await jobs.submit(order, request)
+        await jobs.waitForJobs()
+        return try await jobs.job(request.id, caller: request.caller)
     }
 }

@@ -15,8 +15,12 @@ extension RegistryFixture {
         let changes = try NumberChanges(["cnam": "MANY OTHERS", "tags": "common", "type": "mobile"])
         for (place, (_, caller)) in carriers.enumerated() {
             let first = Self.number("+1415\(300 + place)0000")
-            let order = Order(operation: .allocate, selection: .range(first: first, count: count * 4), changes: changes)
-            _ = try await registry.orders.place(order, Self.request("grow-\(place)", caller))
+            let order = JobSpec(
+                operation: .allocate,
+                selection: .range(first: first, count: count * 4),
+                changes: changes
+            )
+            _ = try await registry.jobs.place(order, Self.request("grow-\(place)", caller))
             for index in 0..<count {
                 guard let ported = first.advanced(by: index), let released = first.advanced(by: count + index) else {
                     throw FixtureError()

@@ -27,7 +27,7 @@ final class LinkDriver {
     private enum Phase {
         case idle
         case connecting
-        case up(LinkHandler, since: NIODeadline)
+        case up(LinkChannelHandler, since: NIODeadline)
         case waiting(Scheduled<Void>)
         case stopped
     }
@@ -96,7 +96,7 @@ final class LinkDriver {
         try pipeline.addHTTPClientHandlers()
         var hello = settings.hello
         hello.epoch = settings.epoch()
-        let handler = LinkHandler(
+        let handler = LinkChannelHandler(
             driver: self,
             lane: lane,
             hello: hello,
@@ -109,7 +109,7 @@ final class LinkDriver {
 
     // MARK: - Events of the connection
 
-    func opened(_ handler: LinkHandler, to process: PeerProcess?, offersBulk: Bool) {
+    func opened(_ handler: LinkChannelHandler, to process: PeerProcess?, offersBulk: Bool) {
         guard case .connecting = phase else { return handler.stop() }
         let now = NIODeadline.now()
         phase = .up(handler, since: now)
@@ -166,7 +166,7 @@ final class LinkDriver {
         eventLoop.execute { this.value.pump() }
     }
 
-    private func writeBatch(_ handler: LinkHandler) {
+    private func writeBatch(_ handler: LinkChannelHandler) {
         let (frames, tooLong) = writer.frames(of: batch, allocator: handler.allocator)
         batch = []
         if tooLong > 0 {

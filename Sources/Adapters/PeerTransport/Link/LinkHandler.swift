@@ -15,7 +15,7 @@ import Replication
 /// ```
 ///
 /// The handler runs only on its channel's event loop, which is also the event loop of its `LinkDriver`.
-final class LinkHandler: ChannelInboundHandler {
+final class LinkChannelHandler: ChannelInboundHandler {
     typealias InboundIn = HTTPClientResponsePart
     typealias OutboundOut = HTTPClientRequestPart
 

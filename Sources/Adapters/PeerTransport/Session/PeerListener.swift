@@ -57,7 +57,7 @@ struct PeerListener: Sendable {
             withEncoderConfiguration: .init(),
             withDecoderLimitConfiguration: PeerListener.headerLimits
         )
-        let handler = SessionHandler(
+        let handler = SessionChannelHandler(
             table: table,
             log: log,
             check: check,

@@ -7,7 +7,7 @@ import Paxos
 import Replication
 
 /// A command from the transport to a connection, delivered as a channel event.
-enum SessionOrder: Sendable {
+enum SessionCommand: Sendable {
     /// The node is shutting down.
     case stop
     /// A newer session from the same peer has replaced this one.
@@ -27,7 +27,7 @@ enum SessionOrder: Sendable {
 ///
 /// The handler runs on its channel's event loop and calls the receiver directly, without starting a task or switching
 /// threads.
-final class SessionHandler: ChannelInboundHandler {
+final class SessionChannelHandler: ChannelInboundHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias OutboundOut = HTTPServerResponsePart
 
@@ -107,7 +107,7 @@ final class SessionHandler: ChannelInboundHandler {
     }
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
-        guard let order = event as? SessionOrder else { return context.fireUserInboundEventTriggered(event) }
+        guard let order = event as? SessionCommand else { return context.fireUserInboundEventTriggered(event) }
         switch (phase, order) {
         case (.streaming(let session), .stop): end(session, "shutting down", isOrderly: true, context)
         case (.streaming(let session), .replaced):
@@ -150,7 +150,7 @@ final class SessionHandler: ChannelInboundHandler {
             if let offer { return try upload(offer, to: hello, context) }
             let (session, replaced) = try table.admit(hello, in: lane, on: context.channel)
             start(session, context)
-            replaced?.channel.pipeline.fireUserInboundEventTriggered(SessionOrder.replaced)
+            replaced?.channel.pipeline.fireUserInboundEventTriggered(SessionCommand.replaced)
         } catch {
             phase = .ended
             // Attribute the refusal to a peer only if TLS has authenticated that peer's identity.

@@ -1,5 +1,5 @@
 /// Sorts a table by the text in one column.
-package enum TextOrder {
+package enum TextSorting {
     /// Returns the indices of the texts in alphabetical order, ignoring case. Empty texts come last in both directions,
     /// and equal texts keep their order.
     package static func indices(of texts: [String], isDescending: Bool) -> [Int] {

@@ -11,7 +11,7 @@ struct InventoryTime {
         "must be a date or time in 1970 or later, such as 2024-01-31 or 2024-01-31 12:00:05; reformat the column"
 
     /// The order of month and day, or `nil` if the sample dates were inconclusive or contradictory.
-    private(set) var order: WrittenDay.Order?
+    private(set) var order: WrittenDay.Arrangement?
 
     /// The start of the year 9999, which databases use to mean "never".
     private static let never = Timestamp(millisecondsSinceEpoch: 253_370_764_800_000)
@@ -48,7 +48,7 @@ struct InventoryTime {
     static func possibleDays(_ text: String) -> [Timestamp] {
         guard (6...40).contains(text.utf8.count) else { return [] }
         return [text, withCentury(text)].compactMap(\.self).flatMap { text in
-            [WrittenDay.Order.month, .day].compactMap { InventoryTime(order: $0).standard(text)?.prefix(10) }
+            [WrittenDay.Arrangement.month, .day].compactMap { InventoryTime(order: $0).standard(text)?.prefix(10) }
         }
         .filter { $0.hasPrefix("19") || $0.hasPrefix("20") }.compactMap { Timestamp(typed: $0, day: .beginning) }
     }

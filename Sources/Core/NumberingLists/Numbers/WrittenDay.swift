@@ -2,7 +2,7 @@
 /// `March 5, 2019`. The date may be followed by a time of day.
 struct WrittenDay {
     /// Which component comes first in an all-numeric date that ends with the year.
-    enum Order {
+    enum Arrangement {
         case month
         case day
     }
@@ -13,10 +13,10 @@ struct WrittenDay {
     /// The text after the date.
     private let rest: Substring
     /// The order implied by the format, or `nil` if it must be inferred from the table's dates.
-    private let order: Order?
+    private let order: Arrangement?
     /// The order of day and month in this date's table, if a component above 12 reveals it. The value is `nil` if the
     /// order can't be inferred.
-    let usualOrder: Order?
+    let usualOrder: Arrangement?
 
     private static let weekdays = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"]
     private static let months = [
@@ -53,7 +53,7 @@ struct WrittenDay {
 
     /// Returns the date in ISO 8601 format followed by the remaining text, or `nil` if the date is ambiguous. `usual`
     /// is the order inferred from the table's other dates.
-    func text(_ usual: Order?) -> String? {
+    func text(_ usual: Arrangement?) -> String? {
         guard let order = order ?? usual ?? (parts.0 == parts.1 ? .day : nil) else { return nil }
         let (month, day) = order == .day ? (parts.1, parts.0) : (parts.0, parts.1)
         let twoDigits = { (number: Int) in number < 10 ? "0\(number)" : "\(number)" }

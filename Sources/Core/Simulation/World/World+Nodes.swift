@@ -64,7 +64,7 @@ extension World {
 
     /// The version hash used in simulations.
     static func hash(_ number: UInt64, _ base: ValueHash, _ content: [UInt8]) -> ValueHash {
-        var hash = ModelHash(seed: number)
+        var hash = StandInHash(seed: number)
         hash.combine(base.high)
         hash.combine(base.low)
         hash.combine(content)

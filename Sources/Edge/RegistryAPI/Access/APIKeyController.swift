@@ -12,13 +12,13 @@ struct APIKeyController: Controller {
 
     let registry: Registry
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.apiKeys
         return [
-            Route(api.list, list), Route(api.create, create), Route(api.show, show), Route(api.update, update),
-            Route(api.revoke) { call in try await revoke(call, keepingKeys: false) },
-            Route(api.revokeOnly) { call in try await revoke(call, keepingKeys: true) },
-            Route(api.history, history),
+            Handler(api.list, list), Handler(api.create, create), Handler(api.show, show), Handler(api.update, update),
+            Handler(api.revoke) { call in try await revoke(call, keepingKeys: false) },
+            Handler(api.revokeOnly) { call in try await revoke(call, keepingKeys: true) },
+            Handler(api.history, history),
         ]
     }
 

@@ -7,14 +7,14 @@ import RegistryHTTP
 struct AccountController: Controller {
     let registry: Registry
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.accounts
         return [
-            Route(api.list, list), Route(api.create, create), Route(api.show, show), Route(api.update, update),
-            Route(api.history, history),
-            Route(api.disable) { call in try await set(call, isDisabled: true) },
-            Route(api.enable) { call in try await set(call, isDisabled: false) },
-            Route(api.removePasskeys, removePasskeys), Route(api.forgetIdentity, forgetIdentity),
+            Handler(api.list, list), Handler(api.create, create), Handler(api.show, show), Handler(api.update, update),
+            Handler(api.history, history),
+            Handler(api.disable) { call in try await set(call, isDisabled: true) },
+            Handler(api.enable) { call in try await set(call, isDisabled: false) },
+            Handler(api.removePasskeys, removePasskeys), Handler(api.forgetIdentity, forgetIdentity),
         ]
     }
 

@@ -10,9 +10,12 @@ struct ContactController: Controller {
 
     private typealias Contacts = Reply<API.Contacts>
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.contacts
-        return [Route(api.show, show), Route(api.create, create), Route(api.verify, verify), Route(api.remove, remove)]
+        return [
+            Handler(api.show, show), Handler(api.create, create), Handler(api.verify, verify),
+            Handler(api.remove, remove),
+        ]
     }
 
     private func show(_ call: APIRequest) async throws -> Contacts {

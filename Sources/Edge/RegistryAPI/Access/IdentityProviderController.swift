@@ -8,11 +8,11 @@ struct IdentityProviderController: Controller {
     let registry: Registry
     let configuration: APIConfiguration
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.identityProviders
         return [
-            Route(api.show, show), Route(api.update, update), Route(api.remove, remove), Route(api.test, test),
-            Route(api.history, history),
+            Handler(api.show, show), Handler(api.update, update), Handler(api.remove, remove), Handler(api.test, test),
+            Handler(api.history, history),
         ]
     }
 

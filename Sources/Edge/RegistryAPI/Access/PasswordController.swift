@@ -4,23 +4,23 @@ import Registry
 import RegistryContract
 import RegistryHTTP
 
-/// The `/invite` and `/reset` routes, which set the password of an account or of a number's subscriber.
+/// The `/invite` and `/reset` endpoints, which set the password of an account or of a number's subscriber.
 struct PasswordController: Controller {
     let registry: Registry
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.accounts
         return [
-            Route(api.invite) { call in
+            Handler(api.invite) { call in
                 reply(try await accounts.invite(try call.mail(), try call.command()))
             },
-            Route(api.reset) { call, body in
+            Handler(api.reset) { call, body in
                 try await reset(.account(try call.mail()), body, to: nil, call)
             },
-            Route(api.inviteSubscriber) { call in
+            Handler(api.inviteSubscriber) { call in
                 reply(try await accounts.inviteSubscriber(of: try call.number(), try call.command()))
             },
-            Route(api.resetSubscriber) { call, body in
+            Handler(api.resetSubscriber) { call, body in
                 try await reset(.number(try call.number()), body.reset, to: body.to, call)
             },
         ]

@@ -9,12 +9,12 @@ import RegistryHTTP
 struct SessionController: Controller {
     let registry: Registry
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.sessions
         return [
-            Route(api.logIn, logIn), Route(api.whoAmI, whoAmI), Route(api.logOut, logOut),
-            Route(api.changePassword, changePassword), Route(api.list, list),
-            Route(api.logOutEverywhere, logOutEverywhere), Route(api.end, end),
+            Handler(api.logIn, logIn), Handler(api.whoAmI, whoAmI), Handler(api.logOut, logOut),
+            Handler(api.changePassword, changePassword), Handler(api.list, list),
+            Handler(api.logOutEverywhere, logOutEverywhere), Handler(api.end, end),
         ]
     }
 

@@ -6,28 +6,29 @@ import Registry
 import RegistryContract
 import RegistryHTTP
 
-/// `/v1/imports`, and the three routes that start the same job and wait for its report.
+/// `/v1/imports`, and the three endpoints that start the same job and wait for its report.
 struct ImportController: Controller {
     let registry: Registry
     let configuration: APIConfiguration
 
     private var imports: Imports { Imports(registry: registry, configuration: configuration) }
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let (api, waiting) = (API.v1.imports, API.v1.orders)
         return [
-            Route(api.start, start), Route(api.show, show),
-            Route(api.confirm) { call in reply(try await imports.confirm(id(call), caller: call.identifiedCaller())) },
-            Route(api.cancel) { call in reply(try await imports.cancel(id(call), caller: call.identifiedCaller())) },
-            Route(api.rejected) { call in try await download(.rejected, call) },
-            Route(api.absent) { call in try await download(.absent, call) },
-            Route(waiting.importNumbers) { call, query in
+            Handler(api.start, start), Handler(api.show, show),
+            Handler(api.confirm) { call in reply(try await imports.confirm(id(call), caller: call.identifiedCaller()))
+            },
+            Handler(api.cancel) { call in reply(try await imports.cancel(id(call), caller: call.identifiedCaller())) },
+            Handler(api.rejected) { call in try await download(.rejected, call) },
+            Handler(api.absent) { call in try await download(.absent, call) },
+            Handler(waiting.importNumbers) { call, query in
                 try await report(.numbers, query.json, call) { $0.unknownColumns = query.unknownColumns }
             },
-            Route(waiting.migrate) { call, query in
+            Handler(waiting.migrate) { call, query in
                 try await report(.migration, query.json, call) { $0.name = query.source.map { String($0.prefix(255)) } }
             },
-            Route(waiting.importBlocks) { call, query in
+            Handler(waiting.importBlocks) { call, query in
                 try await report(.blocks, query.json, call) { $0.unknownOCNs = query.unknownOCNs }
             },
         ]

@@ -12,15 +12,20 @@ struct OrderController: Controller {
     let registry: Registry
     let configuration: APIConfiguration
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.orders
-        return [Route(api.place, place), Route(api.list, list), Route(api.show, show), Route(api.cancel, cancel)]
+        return [
+            Handler(api.place, place), Handler(api.list, list), Handler(api.show, show), Handler(api.cancel, cancel),
+        ]
     }
 
     private func place(_ call: APIRequest, _ body: Model<API.Order>) async throws -> Reply<API.OrderResponse> {
         let command = try call.command()
         var unread: [Unread] = []
-        var order = Order(operation: Order.Operation(body.operation), selection: try selection(body, unread: &unread))
+        var order = JobSpec(
+            operation: JobSpec.Operation(body.operation),
+            selection: try selection(body, unread: &unread)
+        )
         (order.ocn, order.undone) = (body.ocn, body.undoes.flatMap { Numbering.RequestID($0) })
         if body[json: \.ocn] == .null, command.caller.role == .systemAdministrator, order.spansCarriers {
             let whose = command.caller.boundary == nil ? "every carrier's" : "your company's"
@@ -41,17 +46,17 @@ struct OrderController: Controller {
         let isCounted = order.isDryRun && !order.operation.isTaking
         let watch = RouteWatch(isCounting: isCounted || ChangePreview.current != nil)
         let report = try await rewording(.unavailable(.noQuorum), as: Self.unavailable) {
-            try await watch.observing { try await orders.place(order, command, through: configuration.orderQueue) }
+            try await watch.observing { try await jobs.place(order, command, through: configuration.orderQueue) }
         }
         try Self.check(report)
-        orders.noteLater { [order] in await $0.note(order, report, command) }
+        jobs.noteLater { [order] in await $0.note(order, report, command) }
         return reply(report, order, isCounted ? watch.impact : nil, unread: unread, command)
     }
 
     // MARK: - Jobs
 
     /// Whether the order runs synchronously, unless the client asks for a job.
-    private func isAnsweredAtOnce(_ selection: Order.Selection) -> Bool {
+    private func isAnsweredAtOnce(_ selection: JobSpec.Selection) -> Bool {
         switch selection {
         case .range(_, let count), .matching(_, let count): count <= records.limits.orderSize
         case .numbers, .block: true
@@ -60,7 +65,7 @@ struct OrderController: Controller {
         }
     }
 
-    private func submit(_ order: Order, _ command: RegistryRequest) async throws -> Reply<API.OrderResponse> {
+    private func submit(_ order: JobSpec, _ command: RegistryRequest) async throws -> Reply<API.OrderResponse> {
         guard ChangePreview.current == nil else {
             throw Problem.field("preview", "is not supported for a background job. Preview the job's numbers as lists")
         }
@@ -68,7 +73,7 @@ struct OrderController: Controller {
             throw Problem.field("job", "must be omitted for a list of numbers, which is always processed immediately")
         }
         let job = try await rewording(.unavailable(.noQuorum), as: Self.unavailable) {
-            try await orders.submit(order, command)
+            try await jobs.submit(order, command)
         }
         return Reply(Model(unchecked: Model<API.OrderJob>(job).json), status: .accepted)
             .setting(.location, "/v1/orders/" + command.id.text.percentEncoded)
@@ -77,14 +82,14 @@ struct OrderController: Controller {
     private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) async throws -> Reply<
         API.Page<API.JobSummary>
     > {
-        let page = try await orders.list(after: query.cursor, limit: query.limit, caller: try call.identifiedCaller())
+        let page = try await jobs.list(after: query.cursor, limit: query.limit, caller: try call.identifiedCaller())
         return Reply(page, cursor: \.self, item: { Model<API.JobSummary>($0) })
     }
 
     private func show(_ call: APIRequest, _ query: Model<API.OrderJobQuery>) async throws -> Reply<API.OrderJob> {
         let first = query.cursor ?? 0
-        let job = try await orders.job(try id(call), caller: try call.identifiedCaller())
-        let results = await orders.results(of: job, from: first, limit: query.limit)
+        let job = try await jobs.job(try id(call), caller: try call.identifiedCaller())
+        let results = await jobs.results(of: job, from: first, limit: query.limit)
         let end = first + results.count
         var model = Model<API.OrderJob>(job)
         model.next = results.isEmpty || end >= job.total ? nil : "\(end)"
@@ -93,7 +98,7 @@ struct OrderController: Controller {
 
     private func cancel(_ call: APIRequest) async throws -> Reply<API.OrderJob> {
         let command = try call.command()
-        return Reply(Model(try await orders.cancel(try id(call), caller: command.caller)))
+        return Reply(Model(try await jobs.cancel(try id(call), caller: command.caller)))
     }
 
     private func id(_ call: APIRequest) throws(Problem) -> Numbering.RequestID {
@@ -135,9 +140,9 @@ struct OrderController: Controller {
         }
     }
 
-    private func selection(_ body: Model<API.Order>, unread: inout [Unread]) throws -> Order.Selection {
+    private func selection(_ body: Model<API.Order>, unread: inout [Unread]) throws -> JobSpec.Selection {
         try Self.requireValues(in: body)
-        var selections: [Order.Selection] = []
+        var selections: [JobSpec.Selection] = []
         if let texts = body.numbers {
             let limit = records.limits.orderSize
             guard texts.count <= limit else { throw RequestFailure.tooLarge(count: texts.count, limit: limit) }
@@ -182,7 +187,7 @@ struct OrderController: Controller {
     private static let unavailable = Problem(.noQuorum, "Nothing was written. Retry on another node.")
 
     /// Fails the whole request if no number could be attempted, so that clients retry on another node.
-    private static func check(_ report: OrderReport) throws(Problem) {
+    private static func check(_ report: JobReport) throws(Problem) {
         let isUnavailable = report.results.allSatisfy { result in
             if case .unavailable = result.outcome { true } else { false }
         }
@@ -191,8 +196,8 @@ struct OrderController: Controller {
     }
 
     private func reply(
-        _ report: OrderReport,
-        _ order: Order,
+        _ report: JobReport,
+        _ order: JobSpec,
         _ impact: RouteImpact?,
         unread: [Unread],
         _ command: RegistryRequest
@@ -206,7 +211,7 @@ struct OrderController: Controller {
             $0[text: \.state] = report.state.rawValue
             $0.counts = counts.model
             $0.undo = counts.done > 0 ? Model(kind: order.operation.rawValue, command.id) : nil
-            $0.warnings = ReclaimWarning(partlyRestored: orders.partlyRestored(by: order, report.results)).map {
+            $0.warnings = ReclaimWarning(partlyRestored: jobs.partlyRestored(by: order, report.results)).map {
                 [$0.model]
             }
             $0.routes = impact.map { Model($0) }
@@ -225,7 +230,7 @@ struct OrderController: Controller {
     }
 }
 
-extension Order.Operation {
+extension JobSpec.Operation {
     fileprivate init(_ operation: API.Order.Operation) {
         switch operation {
         case .allocate: self = .allocate

@@ -14,7 +14,7 @@ struct OrderCounts {
     var unknown = 0
     var unavailable = 0
 
-    mutating func add(_ outcome: OrderReport.Outcome, isDryRun: Bool) {
+    mutating func add(_ outcome: JobReport.Outcome, isDryRun: Bool) {
         switch outcome {
         case .done:
             if isDryRun { possible += 1 } else { done += 1 }
@@ -41,7 +41,7 @@ struct OrderCounts {
 
 extension Model<API.OrderJob> {
     /// Describes a large order's progress, without its results.
-    init(_ job: OrderJob) {
+    init(_ job: BulkJob) {
         let counts = OrderCounts(
             done: job.counts.done,
             possible: job.counts.possible,
@@ -79,9 +79,9 @@ extension Model<API.OrderJob> {
 
 extension Model<API.OrderUndo> {
     init(kind: String, _ id: RequestID) {
-        let isRelease: Bool = kind == Order.Operation.release.rawValue
+        let isRelease: Bool = kind == JobSpec.Operation.release.rawValue
         self.init {
-            $0.operation = (isRelease ? Order.Operation.reclaim : .undo).rawValue
+            $0.operation = (isRelease ? JobSpec.Operation.reclaim : .undo).rawValue
             if isRelease { $0.held = .init { $0.releasedBy = id.text } } else { $0.undoes = id.text }
         }
     }
@@ -117,7 +117,7 @@ extension Model<API.JobSummary> {
 extension JSONWriter {
     /// Writes a job or a report, with `results` before the results that the model has. A model for each of 10,000
     /// results would slow the order.
-    mutating func order(_ order: Model<some APIShape>, results: [OrderReport.Result], isDryRun: Bool) {
+    mutating func order(_ order: Model<some APIShape>, results: [JobReport.Result], isDryRun: Bool) {
         beginObject()
         for member in order.json.members ?? [] {
             name(member.name)
@@ -134,7 +134,7 @@ extension JSONWriter {
     }
 
     /// Writes the outcome for one number of an order. A rejection includes its problem's code and detail.
-    mutating func orderResult(_ result: OrderReport.Result, isDryRun: Bool) {
+    mutating func orderResult(_ result: JobReport.Result, isDryRun: Bool) {
         beginObject()
         member("number", result.number.description)
         switch result.outcome {

@@ -7,19 +7,19 @@ import RegistryHTTP
 struct AreaCodeController: Controller {
     let registry: Registry
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.areaCodes
         return [
-            Route(api.list, list),
-            Route(api.create) { call, body in
+            Handler(api.list, list),
+            Handler(api.create) { call, body in
                 try registry.countries.policy.requireNoTrunkPrefix(in: body.areaCode)
                 return try await put(body.areaCode, body.fields, mustExist: false, call)
             },
-            Route(api.show, show),
-            Route(api.update) { call, body in
+            Handler(api.show, show),
+            Handler(api.update) { call, body in
                 try await put(try call.parameter("areaCode", as: .anyAreaCode), body, mustExist: true, call)
             },
-            Route(api.history, history),
+            Handler(api.history, history),
         ]
     }
 

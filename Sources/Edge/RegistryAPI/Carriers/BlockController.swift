@@ -8,16 +8,16 @@ import RegistryHTTP
 struct BlockController: Controller {
     let registry: Registry
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.blocks
         return [
-            Route(api.list, list),
-            Route(api.grant) { call, body in try await change(call, .grant(body.ocn), of: body.block) },
-            Route(api.show, show), Route(api.update, update),
-            Route(api.transfer) { call, body in try await change(call, .transfer(body.ocn)) },
-            Route(api.donate) { call in try await change(call, .donate) },
-            Route(api.reclaim) { call in try await change(call, .reclaim) },
-            Route(api.history, history),
+            Handler(api.list, list),
+            Handler(api.grant) { call, body in try await change(call, .grant(body.ocn), of: body.block) },
+            Handler(api.show, show), Handler(api.update, update),
+            Handler(api.transfer) { call, body in try await change(call, .transfer(body.ocn)) },
+            Handler(api.donate) { call in try await change(call, .donate) },
+            Handler(api.reclaim) { call in try await change(call, .reclaim) },
+            Handler(api.history, history),
         ]
     }
 

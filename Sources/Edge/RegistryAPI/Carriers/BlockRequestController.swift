@@ -10,11 +10,11 @@ struct BlockRequestController: Controller {
     /// The number of free blocks suggested to an administrator.
     private static let suggestions = 10
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.blockRequests
         return [
-            Route(api.list, list), Route(api.create, create), Route(api.show, show), Route(api.grant, grant),
-            Route(api.refuse, refuse), Route(api.withdraw, withdraw),
+            Handler(api.list, list), Handler(api.create, create), Handler(api.show, show), Handler(api.grant, grant),
+            Handler(api.refuse, refuse), Handler(api.withdraw, withdraw),
         ]
     }
 

@@ -7,9 +7,12 @@ import RegistryHTTP
 struct CountryController: Controller {
     let registry: Registry
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.countries
-        return [Route(api.list, list), Route(api.create, create), Route(api.show, show), Route(api.history, history)]
+        return [
+            Handler(api.list, list), Handler(api.create, create), Handler(api.show, show),
+            Handler(api.history, history),
+        ]
     }
 
     private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) -> Reply<API.Page<API.Country>> {

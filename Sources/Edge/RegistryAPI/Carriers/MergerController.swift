@@ -8,9 +8,9 @@ import RegistryHTTP
 struct MergerController: Controller {
     let registry: Registry
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.mergers
-        return [Route(api.start, start), Route(api.list, list), Route(api.show, show), Route(api.stop, stop)]
+        return [Handler(api.start, start), Handler(api.list, list), Handler(api.show, show), Handler(api.stop, stop)]
     }
 
     private func start(_ call: APIRequest, _ body: Model<API.MergerRequest>) async throws -> Reply<API.Merger> {

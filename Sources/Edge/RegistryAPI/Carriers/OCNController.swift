@@ -8,11 +8,11 @@ struct OCNController: Controller {
     let registry: Registry
     let configuration: APIConfiguration
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.carriers
         return [
-            Route(api.list, list), Route(api.create, create), Route(api.show, show), Route(api.update, update),
-            Route(api.history, history),
+            Handler(api.list, list), Handler(api.create, create), Handler(api.show, show), Handler(api.update, update),
+            Handler(api.history, history),
         ]
     }
 
@@ -51,7 +51,7 @@ struct OCNController: Controller {
     > {
         Reply(try await ocns.put(ocn, draft, mustExist: mustExist, try call.command())) { entry in
             var carrier = model(call)(entry)
-            let warnings = callRoutes.warnings(about: draft, of: ocn).map { Model(code: "shared-lrn", $0) }
+            let warnings = routes.warnings(about: draft, of: ocn).map { Model(code: "shared-lrn", $0) }
             if !warnings.isEmpty { carrier.warnings = warnings }
             return carrier
         }

@@ -8,9 +8,9 @@ import RegistryHTTP
 struct PolicyController: Controller {
     let registry: Registry
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.policy
-        return [Route(api.show, show), Route(api.update, update), Route(api.history, history)]
+        return [Handler(api.show, show), Handler(api.update, update), Handler(api.history, history)]
     }
 
     private func show(_ call: APIRequest) async throws -> Reply<API.Policy> {

@@ -8,12 +8,12 @@ import RegistryHTTP
 struct ReportController: Controller {
     let registry: Registry
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.reports
         return [
-            Route(api.utilization) { call, query in try await usage(call, query, utilization) },
-            Route(api.exhaust) { call, query in try await usage(call, query, Self.exhaust) },
-            Route(api.disconnected, disconnected),
+            Handler(api.utilization) { call, query in try await usage(call, query, utilization) },
+            Handler(api.exhaust) { call, query in try await usage(call, query, Self.exhaust) },
+            Handler(api.disconnected, disconnected),
         ]
     }
 

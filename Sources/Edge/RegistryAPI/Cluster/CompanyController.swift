@@ -14,11 +14,12 @@ struct CompanyController: Controller {
 
     private var companies: Companies { registry.companies }
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.companies
         return [
-            Route(api.list, list), Route(api.create, create), Route(api.update, update), Route(api.remove, remove),
-            Route(api.admit, admit), Route(api.admission, admission),
+            Handler(api.list, list), Handler(api.create, create), Handler(api.update, update),
+            Handler(api.remove, remove),
+            Handler(api.admit, admit), Handler(api.admission, admission),
         ]
     }
 

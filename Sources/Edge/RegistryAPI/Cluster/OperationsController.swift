@@ -13,15 +13,16 @@ struct OperationsController: Controller {
     let configuration: APIConfiguration
     let metrics: RequestMetrics
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.cluster
         return [
-            Route(api.health) { (_: APIRequest) in Reply(raw: .text("ok\n")) }, Route(api.readiness, ready),
-            Route(api.metrics, scrape), Route(api.status, status), Route(api.verification, verification),
-            Route(api.startVerification, startVerification), Route(api.backup, backup),
-            Route(api.startBackup, startBackup), Route(api.changeMembership, changeMembership),
-            Route(api.recoverAccess, recoverAccess), Route(api.fileCheck, fileCheck),
-            Route(api.startFileCheck, startFileCheck), Route(api.forks, forks), Route(api.resolveFork, resolveFork),
+            Handler(api.health) { (_: APIRequest) in Reply(raw: .text("ok\n")) }, Handler(api.readiness, ready),
+            Handler(api.metrics, scrape), Handler(api.status, status), Handler(api.verification, verification),
+            Handler(api.startVerification, startVerification), Handler(api.backup, backup),
+            Handler(api.startBackup, startBackup), Handler(api.changeMembership, changeMembership),
+            Handler(api.recoverAccess, recoverAccess), Handler(api.fileCheck, fileCheck),
+            Handler(api.startFileCheck, startFileCheck), Handler(api.forks, forks),
+            Handler(api.resolveFork, resolveFork),
         ]
     }
 

@@ -7,12 +7,12 @@ import RegistryHTTP
 struct ProposalController: Controller {
     let registry: Registry
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.proposals
         return [
-            Route(api.list, list), Route(api.show, show),
-            Route(api.approve) { call in try await answer(call, approves: true) },
-            Route(api.reject) { call in try await answer(call, approves: false) },
+            Handler(api.list, list), Handler(api.show, show),
+            Handler(api.approve) { call in try await answer(call, approves: true) },
+            Handler(api.reject) { call in try await answer(call, approves: false) },
         ]
     }
 

@@ -3,11 +3,11 @@ import HTTPTypes
 import NIOCore
 import Synchronization
 
-/// Records request counts and latencies by route pattern and status. Labels never contain a client-supplied path.
+/// Records request counts and latencies by endpoint pattern and status. Labels never contain a client-supplied path.
 public final class RequestMetrics: Sendable {
-    private let routes: [Key: RouteCounter]
-    /// Counts requests that match no route.
-    private let others = RouteCounter()
+    private let endpoints: [Key: EndpointCounter]
+    /// Counts requests that match no endpoint.
+    private let others = EndpointCounter()
 
     private struct Key: Hashable {
         let method: HTTPRequest.Method
@@ -17,21 +17,21 @@ public final class RequestMetrics: Sendable {
     /// The upper bounds of the histogram buckets.
     static let bucketSeconds = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5]
 
-    init(_ routes: [(method: HTTPRequest.Method, path: String)]) {
-        var counters: [Key: RouteCounter] = [:]
-        for route in routes { counters[Key(method: route.method, path: route.path)] = RouteCounter() }
-        self.routes = counters
+    init(_ endpoints: [(method: HTTPRequest.Method, path: String)]) {
+        var counters: [Key: EndpointCounter] = [:]
+        for endpoint in endpoints { counters[Key(method: endpoint.method, path: endpoint.path)] = EndpointCounter() }
+        self.endpoints = counters
     }
 
-    func count(_ method: HTTPRequest.Method, route: String, status: Int, duration: Duration) {
-        (routes[Key(method: method, path: route)] ?? others).count(status: status, duration: duration)
+    func count(_ method: HTTPRequest.Method, endpoint: String, status: Int, duration: Duration) {
+        (endpoints[Key(method: method, path: endpoint)] ?? others).count(status: status, duration: duration)
     }
 
     /// Appends all counters in Prometheus text format.
     func write(to text: inout String) {
         var metrics = PrometheusText()
         metrics.begin(.counter, "e164_http_requests_total", "Requests answered, by route pattern.")
-        let named = routes.map { (method: $0.key.method.rawValue, path: $0.key.path, counter: $0.value) }
+        let named = endpoints.map { (method: $0.key.method.rawValue, path: $0.key.path, counter: $0.value) }
         var all = named.sorted { ($0.path, $0.method) < ($1.path, $1.method) }
         all.append((method: "other", path: "other", counter: others))
         let values = all.map { (labels: [("method", $0.method), ("route", $0.path)], values: $0.counter.values) }
@@ -55,8 +55,8 @@ public final class RequestMetrics: Sendable {
     }
 }
 
-/// The counters of one route. Each route has its own lock, so routes do not contend.
-private final class RouteCounter: Sendable {
+/// The counters of one endpoint. Each endpoint has its own lock, so endpoints do not contend.
+private final class EndpointCounter: Sendable {
     struct Values {
         var statuses: [Int: UInt64] = [:]
         var buckets = [UInt64](repeating: 0, count: RequestMetrics.bucketSeconds.count)

@@ -2,10 +2,10 @@ import HTTPTypes
 import Hummingbird
 import RegistryHTTP
 
-/// Passes each request to its route.
+/// Passes each request to its handler.
 ///
 /// Most requests are about one number. Hummingbird's router compares a path character by character, which would be a
-/// tenth of their cost, so their routes are looked up by what follows the number.
+/// tenth of their cost, so their handlers are looked up by what follows the number.
 public struct APIResponder: HTTPResponder {
     private struct Action: Hashable {
         let method: HTTPRequest.Method
@@ -17,19 +17,19 @@ public struct APIResponder: HTTPResponder {
 
     private let router: RouterResponder<APIRequestContext>
     private let middleware: ExchangeMiddleware
-    private var actions: [Action: (path: String, responder: RouteResponder)] = [:]
+    private var actions: [Action: (path: String, responder: EndpointResponder)] = [:]
 
-    /// `router` must have the same routes behind the same middleware.
-    init(router: RouterResponder<APIRequestContext>, middleware: ExchangeMiddleware, responders: [RouteResponder]) {
+    /// `router` must have the same handlers behind the same middleware.
+    init(router: RouterResponder<APIRequestContext>, middleware: ExchangeMiddleware, responders: [EndpointResponder]) {
         self.router = router
         self.middleware = middleware
-        let paths = responders.flatMap(\.route.paths)
+        let paths = responders.flatMap(\.handler.paths)
         precondition(paths.allSatisfy { Self.split($0) == nil }, "no route's path goes on like a number")
         for responder in responders {
-            for path in responder.route.paths where path.hasPrefix(Self.pattern) {
+            for path in responder.handler.paths where path.hasPrefix(Self.pattern) {
                 let suffix = String(path.dropFirst(Self.pattern.count))
                 guard !suffix.contains("{") else { continue }
-                actions[Action(method: responder.route.method, suffix: suffix)] = (path, responder)
+                actions[Action(method: responder.handler.method, suffix: suffix)] = (path, responder)
             }
         }
     }
@@ -46,7 +46,7 @@ public struct APIResponder: HTTPResponder {
         }
     }
 
-    /// Returns `nil` unless the path goes on as a number does. Other routes, such as the export, go on with a letter.
+    /// Returns `nil` unless the path goes on as a number does. Other paths, such as the export's, go on with a letter.
     private static func split(_ path: String) -> (number: String, suffix: String)? {
         var path = path
         return path.withUTF8 { bytes in

@@ -12,7 +12,7 @@ extension Controller {
     var areaCodes: AreaCodes { registry.areaCodes }
     var blockRequests: BlockRequests { registry.blockRequests }
     var blocks: Blocks { registry.blocks }
-    var callRoutes: Routes { registry.routes }
+    var routes: Routes { registry.routes }
     var certificates: Certificates { registry.certificates }
     var changes: Changes { registry.changes }
     var cluster: Cluster { registry.cluster }
@@ -25,7 +25,7 @@ extension Controller {
     var messages: Messages { registry.messages }
     var numbers: Numbers { registry.numbers }
     var ocns: OCNs { registry.ocns }
-    var orders: Orders { registry.orders }
+    var jobs: Jobs { registry.jobs }
     var places: any PlaceDirectory { registry.places }
     var policies: Policies { registry.policies }
     var portOrders: PortOrders { registry.portOrders }

@@ -29,18 +29,18 @@ public struct ExchangeMiddleware: RouterMiddleware {
         } catch {
             response = Self.problem(error, request: request, context: context).response()
         }
-        let route = context.endpointPath ?? ""
+        let endpoint = context.endpointPath ?? ""
         if response.status.code >= 400, CallerNameLookUp.matches(request) {
-            CallerNameLookUp.silence(&response, route: route)
+            CallerNameLookUp.silence(&response, endpoint: endpoint)
             refusedNames.note(response.status, of: request, context)
         }
         response.headers[.requestID] = context.id
-        metrics.count(request.method, route: route, status: response.status.code, duration: .now - start)
+        metrics.count(request.method, endpoint: endpoint, status: response.status.code, duration: .now - start)
         context.logger.debug(
             "Request answered",
             metadata: context.metadata([
                 "http.method": "\(request.method.rawValue)",
-                "http.route": "\(route)",
+                "http.route": "\(endpoint)",
                 "http.status": "\(response.status.code)",
             ])
         )

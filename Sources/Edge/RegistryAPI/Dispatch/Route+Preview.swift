@@ -4,7 +4,7 @@ import Registry
 import RegistryContract
 import RegistryHTTP
 
-extension Route {
+extension Handler {
     /// A preview has a status of its own, so that each status of an endpoint has one kind of body.
     static let previewStatus = HTTPResponse.Status.nonAuthoritativeInformation
 
@@ -21,7 +21,7 @@ extension Route {
         return true
     }
 
-    /// Handles a request, and responds with its losses. This route must be the dry-run version.
+    /// Handles a request, and responds with its losses. This handler must be the dry-run version.
     func preview(_ call: APIRequest, _ routes: Routes) async throws -> Response {
         let preview = ChangePreview(for: try call.identifiedCaller())
         _ = try await preview.observing { try await handle(call) }

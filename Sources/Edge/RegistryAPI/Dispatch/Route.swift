@@ -4,32 +4,32 @@ import Registry
 import RegistryContract
 import RegistryHTTP
 
-/// One entry in the API's route table: an endpoint of the contract, and its handler.
-final class Route: Sendable {
-    typealias Handler = @Sendable (APIRequest) async throws -> Response
+/// An endpoint of the contract, and the code that answers it.
+final class Handler: Sendable {
+    typealias Action = @Sendable (APIRequest) async throws -> Response
 
     let endpoint: EndpointDetails
-    let handle: Handler
+    let handle: Action
 
-    /// Binds a handler, which is called only if the request's body or query string matches the contract.
+    /// Binds an action, which is called only if the request's body or query string matches the contract.
     @inline(never)
     init<Path, Input, Output>(
         _ endpoint: Endpoint<Path, Input, Output>,
-        _ handler: @escaping @Sendable (APIRequest, Model<Input>) async throws -> Reply<Output>
+        _ action: @escaping @Sendable (APIRequest, Model<Input>) async throws -> Reply<Output>
     ) {
         let (status, isBulk) = (
             HTTPResponse.Status(success: endpoint.details.statuses[0]), endpoint.details.traits.contains(.bulk)
         )
         self.endpoint = endpoint.details
-        let handle: Handler = { call in
-            try await handler(call, try await call.input(isBulk: isBulk)).response(defaultStatus: status)
+        let handle: Action = { call in
+            try await action(call, try await call.input(isBulk: isBulk)).response(defaultStatus: status)
         }
         // `Imports` needs a turn only while it takes the file.
         self.handle = isBulk && !endpoint.details.traits.contains(.takesCSV) ? Self.uploading(handle) : handle
     }
 
     /// Passes a long body to `Uploads`.
-    private static func uploading(_ handle: @escaping Handler) -> Handler {
+    private static func uploading(_ handle: @escaping Action) -> Action {
         { call in
             guard Uploads.isLong(call.request, limit: call.configuration.bodyLimit) else {
                 return try await handle(call)
@@ -40,22 +40,22 @@ final class Route: Sendable {
         }
     }
 
-    /// Binds a handler that validates the body itself. Only the fields of a number need this.
+    /// Binds an action that validates the body itself. Only the fields of a number need this.
     init<Path, Input, Output>(
         uncheckedBody endpoint: Endpoint<Path, Input, Output>,
-        _ handler: @escaping @Sendable (APIRequest) async throws -> Reply<Output>
+        _ action: @escaping @Sendable (APIRequest) async throws -> Reply<Output>
     ) {
         let status = HTTPResponse.Status(success: endpoint.details.statuses[0])
         self.endpoint = endpoint.details
-        handle = { call in try await handler(call).response(defaultStatus: status) }
+        handle = { call in try await action(call).response(defaultStatus: status) }
     }
 
-    /// Binds a handler that needs no input.
+    /// Binds an action that needs no input.
     convenience init<Path, Input, Output>(
         _ endpoint: Endpoint<Path, Input, Output>,
-        _ handler: @escaping @Sendable (APIRequest) async throws -> Reply<Output>
+        _ action: @escaping @Sendable (APIRequest) async throws -> Reply<Output>
     ) {
-        self.init(endpoint) { call, _ in try await handler(call) }
+        self.init(endpoint) { call, _ in try await action(call) }
     }
 
     /// Handles a request so that its `Reply` can say what it does to calls.

@@ -7,25 +7,25 @@ import RegistryContract
 import RegistryHTTP
 import Replication
 
-/// Handles the requests for one route: authenticates the caller and converts problems and failures to responses.
-final class RouteResponder: HTTPResponder {
+/// Answers the requests for one endpoint: authenticates the caller and converts problems and failures to responses.
+final class EndpointResponder: HTTPResponder {
     typealias Context = APIRequestContext
 
-    let route: Route
-    /// The version of the route that writes nothing, for dry runs and previews.
-    let dryRunRoute: Route
+    let handler: Handler
+    /// The version of the handler that writes nothing, for dry runs and previews.
+    let dryRunHandler: Handler
     let records: Records
-    let callRoutes: Routes
+    let routes: Routes
     let sessions: Sessions
     let configuration: APIConfiguration
     /// Asking the endpoint for these would copy it.
     private let access: EndpointDetails.Access
     private let isWrite: Bool
 
-    init(route: Route, dryRunRoute: Route, registry: Registry, configuration: APIConfiguration) {
-        (self.route, self.dryRunRoute, self.configuration) = (route, dryRunRoute, configuration)
-        (records, callRoutes, sessions) = (registry.records, registry.routes, registry.sessions)
-        (access, isWrite) = (route.endpoint.access, route.endpoint.isWrite)
+    init(handler: Handler, dryRunHandler: Handler, registry: Registry, configuration: APIConfiguration) {
+        (self.handler, self.dryRunHandler, self.configuration) = (handler, dryRunHandler, configuration)
+        (records, routes, sessions) = (registry.records, registry.routes, registry.sessions)
+        (access, isWrite) = (handler.endpoint.access, handler.endpoint.isWrite)
     }
 
     /// A removed node never has a quorum again. The code stays `no-quorum`, so that clients try another node.
@@ -42,7 +42,7 @@ final class RouteResponder: HTTPResponder {
     }
 
     private func answerWhileBehind(_ request: Request, _ context: APIRequestContext) async throws -> Response {
-        let rule = OldCopyRule(endpoint: route.endpoint, records: records, configuration: configuration)
+        let rule = OldCopyRule(endpoint: handler.endpoint, records: records, configuration: configuration)
         let isOld: Bool
         do { isOld = try await rule.isOld(request) } catch { return report(error, to: request, madeKey: nil) }
         var response: Response = try await answerInCountry(request, context)
@@ -70,7 +70,7 @@ final class RouteResponder: HTTPResponder {
             let tables: ReferenceData = records.tables
             guard
                 tables.isLoaded || access == .ignored
-                    || tables.isLoadedForCalls && route.endpoint.traits.contains(.routesCalls)
+                    || tables.isLoadedForCalls && handler.endpoint.traits.contains(.routesCalls)
             else {
                 throw configuration.notReady(records)
             }
@@ -82,9 +82,9 @@ final class RouteResponder: HTTPResponder {
             let sentKey = try idempotencyKey(request)
             if isWrite, sentKey == nil { madeKey = records.identifiers.requestID() }
             requestID = sentKey ?? madeKey
-            let isPreview = try route.isPreviewed(by: request)
+            let isPreview = try handler.isPreviewed(by: request)
             let isDryRun = isPreview ? true : try asksForDryRun(request)
-            let setsDryRun = isDryRun && !isPreview && route.endpoint.hasDryRunInBody
+            let setsDryRun = isDryRun && !isPreview && handler.endpoint.hasDryRunInBody
             let call = APIRequest(
                 request,
                 by: authentication,
@@ -93,9 +93,9 @@ final class RouteResponder: HTTPResponder {
                 setsDryRunInBody: setsDryRun,
                 responder: self
             )
-            let chosen = isDryRun && !setsDryRun ? dryRunRoute : route
+            let chosen = isDryRun && !setsDryRun ? dryRunHandler : handler
             var response =
-                isPreview ? try await chosen.preview(call, callRoutes) : try await chosen.watchingRoutes(call)
+                isPreview ? try await chosen.preview(call, routes) : try await chosen.watchingRoutes(call)
             if isDryRun {
                 response.headers[.dryRun] = "true"
                 response.headers[.eTag] = nil
@@ -118,7 +118,7 @@ final class RouteResponder: HTTPResponder {
         if problem.code == .versionMismatch, let sent = request.headers.value(.cluster), sent != configuration.cluster {
             problem.detail = "The version is from another cluster, or from before a restore. Read the record again."
         }
-        if route.endpoint.isRDAP { return RDAPErrors.response(problem, now: records.now) }
+        if handler.endpoint.isRDAP { return RDAPErrors.response(problem, now: records.now) }
         var response = problem.response(now: records.now)
         // If the client sent no idempotency key, return the generated key so that the client can retry safely.
         if let madeKey { response.headers[.idempotencyKey] = madeKey.text }
@@ -133,12 +133,12 @@ final class RouteResponder: HTTPResponder {
 
     private func asksForDryRun(_ request: Request) throws(Problem) -> Bool {
         guard isWrite, let text = request.uri.query, !text.isEmpty else { return false }
-        let endpoint = route.endpoint
+        let endpoint = handler.endpoint
         if !endpoint.takesDryRun {
             let parameters = request.uri.queryParameters
             let isKnown = endpoint.input.role == .query && endpoint.input["dryRun"] != nil
             guard !isKnown, parameters["dryRun"] ?? parameters["dry_run"] != nil else { return false }
-            // Reject `dryRun` on routes that do not support it, because they would make a real change.
+            // Reject `dryRun` on endpoints that do not support it, because they would make a real change.
             if !endpoint.hasDryRunInBody { _ = try Model<API.NoQuery>(query: "dryRun=true") }
         }
         let rest = text.split(separator: "&").filter { $0 != "preview=false" }

@@ -7,7 +7,7 @@ import Registry
 import RegistryContract
 import RegistryHTTP
 
-/// An HTTP request as a route's handler sees it: the caller, the parameters and the body. It is a class, because
+/// An HTTP request as an endpoint's handler sees it: the caller, the parameters and the body. It is a class, because
 /// every step would copy it.
 final class APIRequest: Sendable {
     let request: Request
@@ -20,7 +20,7 @@ final class APIRequest: Sendable {
     let requestID: Numbering.RequestID?
     /// Whether the query asks for a dry run that is a member of the body.
     let setsDryRunInBody: Bool
-    let responder: RouteResponder
+    let responder: EndpointResponder
 
     init(
         _ request: Request,
@@ -28,7 +28,7 @@ final class APIRequest: Sendable {
         context: APIRequestContext,
         requestID: Numbering.RequestID?,
         setsDryRunInBody: Bool,
-        responder: RouteResponder
+        responder: EndpointResponder
     ) {
         (self.request, self.context, self.responder) = (request, context, responder)
         (caller, session) = (authentication?.caller, authentication?.session)
@@ -45,7 +45,7 @@ final class APIRequest: Sendable {
     /// The request's origin, used for rate limiting.
     var origin: RequestOrigin { context.origin(of: request, through: configuration.proxies) }
 
-    /// Returns the caller on routes that require authentication.
+    /// Returns the caller on endpoints that require authentication.
     func identifiedCaller() throws(Problem) -> Caller {
         guard let caller else {
             throw Problem(.unauthorised, "Send the header Authorization: Bearer <API key or session token>.")

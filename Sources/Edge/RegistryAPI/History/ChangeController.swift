@@ -13,7 +13,7 @@ struct ChangeController: Controller {
     let configuration: APIConfiguration
 
     var feed: ClusterFeed { ClusterFeed(registry, configuration) }
-    var routes: [Route] { [Route(API.v1.changes.list, list)] }
+    var handlers: [Handler] { [Handler(API.v1.changes.list, list)] }
 
     private func list(_ call: APIRequest, _ query: Model<API.ChangeQuery>) async throws -> Reply<API.ChangePage> {
         let caller = try call.identifiedCaller()

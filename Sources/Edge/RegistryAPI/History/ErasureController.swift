@@ -5,27 +5,28 @@ import Registry
 import RegistryContract
 import RegistryHTTP
 
-/// The `/erase` routes of numbers, customers, port orders and accounts.
+/// The `/erase` endpoints of numbers, customers, port orders and accounts.
 struct ErasureController: Controller {
     let registry: Registry
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.erasure
         return [
-            route(api.number) { call, command in try await erasures.erase(call.number(), command) },
-            route(api.customer) { call, command in try await erasures.erase(CustomerName(call.parameter("id")), command)
+            handler(api.number) { call, command in try await erasures.erase(call.number(), command) },
+            handler(api.customer) { call, command in
+                try await erasures.erase(CustomerName(call.parameter("id")), command)
             },
-            route(api.portOrder, portOrder),
-            route(api.account) { call, command in try await erasures.erase(account: call.mail(), command) },
-            Route(api.holds, holds),
+            handler(api.portOrder, portOrder),
+            handler(api.account) { call, command in try await erasures.erase(account: call.mail(), command) },
+            Handler(api.holds, holds),
         ]
     }
 
-    private func route(
+    private func handler(
         _ endpoint: ErasureEndpoints.Erase,
         _ erase: @escaping @Sendable (APIRequest, RegistryRequest) async throws -> ErasureReport
-    ) -> Route {
-        Route(endpoint) { call, _ in
+    ) -> Handler {
+        Handler(endpoint) { call, _ in
             var command = try call.command()
             command.overridesHold = call.request.headers[.known("Override-Hold")] == "true"
             let report = try await erase(call, command)

@@ -7,12 +7,12 @@ import RegistryHTTP
 struct HookController: Controller {
     let registry: Registry
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.hooks
         return [
-            Route(api.list, list), Route(api.create, create), Route(api.show, show), Route(api.update, update),
-            Route(api.remove, remove), Route(api.rotateSecret, rotateSecret), Route(api.deliveries, deliveries),
-            Route(api.test, test), Route(api.resend, resend),
+            Handler(api.list, list), Handler(api.create, create), Handler(api.show, show), Handler(api.update, update),
+            Handler(api.remove, remove), Handler(api.rotateSecret, rotateSecret), Handler(api.deliveries, deliveries),
+            Handler(api.test, test), Handler(api.resend, resend),
         ]
     }
 

@@ -8,7 +8,7 @@ struct LogController: Controller {
     let registry: Registry
     let configuration: APIConfiguration
 
-    var routes: [Route] { [Route(API.v1.log.list, list)] }
+    var handlers: [Handler] { [Handler(API.v1.log.list, list)] }
 
     private func list(_ call: APIRequest, _ filters: Model<API.LogQuery>) async throws -> Reply<API.Page<API.LogEntry>>
     {

@@ -9,9 +9,12 @@ struct OutboxController: Controller {
     let registry: Registry
     let configuration: APIConfiguration
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.messages
-        return [Route(api.outbox, outbox), Route(api.list, list), Route(api.services, services), Route(api.test, test)]
+        return [
+            Handler(api.outbox, outbox), Handler(api.list, list), Handler(api.services, services),
+            Handler(api.test, test),
+        ]
     }
 
     private static func found<Value>(_ steps: () async throws -> Value) async throws -> Value {

@@ -17,7 +17,7 @@ struct SnapshotController: Controller {
     let configuration: APIConfiguration
 
     var feed: ClusterFeed { ClusterFeed(registry, configuration) }
-    var routes: [Route] { [Route(API.v1.changes.snapshot, latest)] }
+    var handlers: [Handler] { [Handler(API.v1.changes.snapshot, latest)] }
 
     /// The number of records per chunk. Each chunk is compressed separately.
     private static let pieceSize = 500
@@ -25,7 +25,7 @@ struct SnapshotController: Controller {
     private func latest(_ call: APIRequest, _ query: Model<API.SnapshotQuery>) async throws -> Reply<API.Unparsed> {
         let caller = try call.identifiedCaller()
         let format = query.format
-        guard callRoutes.isReady else { throw Problem.notServing(callRoutes) }
+        guard routes.isReady else { throw Problem.notServing(routes) }
         // Get the cursor before reading any record, so that concurrent changes are repeated rather than missed.
         let start = try await feed.list(from: .latest, limit: 1, caller: caller)
         let body = Hummingbird.ResponseBody { output in
@@ -91,7 +91,7 @@ struct SnapshotController: Controller {
         case .npac:
             var lines: ArraySlice<UInt8> = []
             for case .number(let entry) in page.changes.map(\.content) {
-                guard let exception = callRoutes.exception(for: entry.record.number),
+                guard let exception = routes.exception(for: entry.record.number),
                     let line = NPACRecord(exception, id: lineCount + 1)
                 else { continue }
                 lineCount += 1

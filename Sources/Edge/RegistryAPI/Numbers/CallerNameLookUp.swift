@@ -15,7 +15,7 @@ struct CallerNameLookUp: Controller {
     func name(for call: APIRequest) throws -> String {
         guard let number = Self.number(call) else { return "" }
         let name = try numbers.callerName(of: number, caller: call.identifiedCaller())
-        guard callRoutes.isReady else { throw Problem.notServing(callRoutes) }
+        guard routes.isReady else { throw Problem.notServing(routes) }
         // Subscribers write names. PBXs paste them into dialplans and SIP headers, and FreeSWITCH into a printf format.
         let words = (name ?? "").split { !($0.isASCII && ($0.isLetter || $0.isNumber) || "&',-./#+!".contains($0)) }
         return words.joined(separator: " ")
@@ -34,11 +34,11 @@ struct CallerNameLookUp: Controller {
             && uri.queryParameters["format"] == "text"
     }
 
-    /// Removes the body of a lookup's error. `route` is the path pattern that was matched.
-    static func silence(_ error: inout Response, route: String) {
+    /// Removes the body of a lookup's error. `endpoint` is the path pattern that was matched.
+    static func silence(_ error: inout Response, endpoint: String) {
         var silent = Response.text("")
-        // A caller ID that is empty or contains a slash leads to another route or to none. That caller is unknown.
-        if route == API.v1.numbers.callerName.details.path {
+        // A caller ID that is empty or contains a slash leads to another endpoint or to none. That caller is unknown.
+        if endpoint == API.v1.numbers.callerName.details.path {
             silent.status = error.status
             for name in [HTTPField.Name.retryAfter, .wwwAuthenticate] { silent.headers[name] = error.headers[name] }
         }

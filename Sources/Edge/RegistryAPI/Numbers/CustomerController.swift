@@ -10,11 +10,11 @@ struct CustomerController: Controller {
 
     private typealias Customer = Reply<API.Customer>
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.customers
         return [
-            Route(api.list, list), Route(api.create, create), Route(api.show, show), Route(api.update, update),
-            Route(api.remove, remove), Route(api.history, history),
+            Handler(api.list, list), Handler(api.create, create), Handler(api.show, show), Handler(api.update, update),
+            Handler(api.remove, remove), Handler(api.history, history),
         ]
     }
 

@@ -9,7 +9,7 @@ struct CustomerPINController: Controller {
     let registry: Registry
     let configuration: APIConfiguration
 
-    var routes: [Route] { [Route(API.v1.customers.createPIN, create)] }
+    var handlers: [Handler] { [Handler(API.v1.customers.createPIN, create)] }
 
     private func create(
         _ call: APIRequest,
@@ -34,7 +34,7 @@ struct CustomerPINController: Controller {
     }
 }
 
-extension [OrderReport.Result] {
+extension [JobReport.Result] {
     var counts: OrderCounts { reduce(into: OrderCounts()) { $0.add($1.outcome, isDryRun: false) } }
 
     /// Whether a preview is being made, and would lack the losses of numbers that could not be read.

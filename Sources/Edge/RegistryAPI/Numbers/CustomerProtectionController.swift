@@ -11,9 +11,12 @@ struct CustomerProtectionController: Controller {
 
     private typealias Report = Reply<API.CustomerActionReport>
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.customers
-        return [Route(api.ports, list), Route(api.stopPorts, stop), Route(api.lock, lock), Route(api.unlock, unlock)]
+        return [
+            Handler(api.ports, list), Handler(api.stopPorts, stop), Handler(api.lock, lock),
+            Handler(api.unlock, unlock),
+        ]
     }
 
     private func list(_ call: APIRequest) async throws -> Reply<API.CustomerPorts> {
@@ -56,7 +59,7 @@ struct CustomerProtectionController: Controller {
         return try report(await ports.setLocks(of: id, isLocked: isLocked, command), command)
     }
 
-    private func report(_ results: [OrderReport.Result], _ command: RegistryRequest) throws -> Report {
+    private func report(_ results: [JobReport.Result], _ command: RegistryRequest) throws -> Report {
         let counts = results.counts
         // If no number could be attempted, fail the whole request, so that clients retry on another node.
         guard results.isEmpty || counts.unavailable < results.count else { throw Problem(untried: .noQuorum) }

@@ -15,7 +15,7 @@ struct ExportController: Controller {
 
     private static let pageBytes: Int = 1 << 20
 
-    var routes: [Route] { [Route(API.v1.numbers.export, export)] }
+    var handlers: [Handler] { [Handler(API.v1.numbers.export, export)] }
 
     private func export(_ call: APIRequest, _ query: Model<API.NumberExportQuery>) async throws -> Reply<API.Unparsed> {
         let caller = try call.identifiedCaller()

@@ -9,9 +9,12 @@ struct FieldController: Controller {
 
     private var fields: CustomFields { records.customFields }
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.fields
-        return [Route(api.list, list), Route(api.create, create), Route(api.update, update), Route(api.remove, remove)]
+        return [
+            Handler(api.list, list), Handler(api.create, create), Handler(api.update, update),
+            Handler(api.remove, remove),
+        ]
     }
 
     private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) async throws -> Reply<API.Page<API.Field>> {

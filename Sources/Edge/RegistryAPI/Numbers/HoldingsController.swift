@@ -7,7 +7,7 @@ import RegistryHTTP
 struct HoldingsController: Controller {
     let registry: Registry
 
-    var routes: [Route] { [Route(API.v1.numbers.list, list), Route(API.v1.search.available, available)] }
+    var handlers: [Handler] { [Handler(API.v1.numbers.list, list), Handler(API.v1.search.available, available)] }
 
     private func list(
         _ call: APIRequest,

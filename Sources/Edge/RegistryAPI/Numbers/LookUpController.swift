@@ -9,7 +9,7 @@ struct LookUpController: Controller {
     let registry: Registry
     let configuration: APIConfiguration
 
-    var routes: [Route] { [Route(API.v1.numbers.lookUp, lookUp)] }
+    var handlers: [Handler] { [Handler(API.v1.numbers.lookUp, lookUp)] }
 
     private func lookUp(_ call: APIRequest, _ body: Model<API.LookUp>) async throws -> Reply<API.LookUpReport> {
         let asOf = records.now

@@ -9,13 +9,13 @@ import RegistryHTTP
 struct NumberController: Controller {
     let registry: Registry
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.numbers
         return [
-            Route(api.show, show), Route(uncheckedBody: api.update, update),
-            Route(uncheckedBody: api.allocate, allocate), Route(api.history, history), Route(api.field, field),
-            Route(api.locks) { call, query in try await show(.lock, call, query.consistency) },
-            Route(api.callerName, callerName),
+            Handler(api.show, show), Handler(uncheckedBody: api.update, update),
+            Handler(uncheckedBody: api.allocate, allocate), Handler(api.history, history), Handler(api.field, field),
+            Handler(api.locks) { call, query in try await show(.lock, call, query.consistency) },
+            Handler(api.callerName, callerName),
         ]
     }
 

@@ -18,7 +18,7 @@ extension JSONWriter {
             assignee: entry.record.ocn.flatMap(registry.records.tables.company),
             position: registry.numbers.position(of: entry.record),
             certificateAddress: certificateAddress,
-            orderReference: registry.orderBook.reference(of: entry.record, for: caller),
+            orderReference: registry.portOrderBook.reference(of: entry.record, for: caller),
             caller: caller,
             now: now
         )

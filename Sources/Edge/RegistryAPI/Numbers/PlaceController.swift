@@ -7,7 +7,7 @@ import RegistryHTTP
 struct PlaceController: Controller {
     let registry: Registry
 
-    var routes: [Route] { [Route(API.v1.search.places, find)] }
+    var handlers: [Handler] { [Handler(API.v1.search.places, find)] }
 
     private func find(_ call: APIRequest, _ query: Model<API.PlaceQuery>) throws -> Reply<API.PlaceList> {
         let (zip, name, limit) = (query.zip, query.name, query.limit)

@@ -111,7 +111,7 @@ struct DocumentedOperation {
             "description": "The response to `preview=true`. Nothing was written.",
             "content": ["application/json": ["schema": API.Preview.shape.layout.reference]],
         ]
-        return endpoint.takesPreview ? [.init("\(Route.previewStatus.code)", response)] : []
+        return endpoint.takesPreview ? [.init("\(Handler.previewStatus.code)", response)] : []
     }
 
     /// OpenAPI 3.1 can't describe the values inside a stream or a file, so an extension refers to their schema.

@@ -5,14 +5,14 @@ import Synchronization
 
 /// `/v1/openapi.json`: serves the OpenAPI document, for generating clients and tests.
 enum OpenAPIController {
-    /// Returns the route that serves the document. The document includes that route.
-    static func route(describing endpoints: [EndpointDetails]) -> Route {
+    /// Returns the handler that serves the document. The document includes that handler.
+    static func handler(describing endpoints: [EndpointDetails]) -> Handler {
         let endpoint = API.v1.cluster.openAPIDocument
         let document = Document(endpoints + [endpoint.details])
-        return Route(endpoint) { _, _ in .written { $0 = document.written() } }
+        return Handler(endpoint) { _, _ in .written { $0 = document.written() } }
     }
 
-    /// Writes the document at its first request, because that takes longer than building all the routes.
+    /// Writes the document at its first request, because that takes longer than building all the handlers.
     private final class Document: Sendable {
         private let endpoints: [EndpointDetails]
         private let cache = Mutex<JSONWriter?>(nil)

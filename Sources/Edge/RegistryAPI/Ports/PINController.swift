@@ -13,9 +13,12 @@ struct PINController: Controller {
         cannot be cracked.
         """
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.ports.pin
-        return [Route(api.read, read), Route(api.status, status), Route(api.create, create), Route(api.remove, remove)]
+        return [
+            Handler(api.read, read), Handler(api.status, status), Handler(api.create, create),
+            Handler(api.remove, remove),
+        ]
     }
 
     private func read(_ call: APIRequest) async throws -> Reply<API.Unparsed> {

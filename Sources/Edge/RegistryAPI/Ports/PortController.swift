@@ -10,9 +10,9 @@ struct PortController: Controller {
 
     private typealias Status = Reply<API.PortStatus>
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.ports
-        return [Route(api.check, check), Route(api.create, create), Route(api.handOver, handOver)]
+        return [Handler(api.check, check), Handler(api.create, create), Handler(api.handOver, handOver)]
     }
 
     private func check(
@@ -23,7 +23,7 @@ struct PortController: Controller {
         let obstacles = try await ports.obstacles(toMoving: number, to: query.ocn, caller: caller)
         var problems: [Problem] = obstacles.map { Problem(refused: $0) }
         if problems.isEmpty, let gaining = query.ocn ?? caller.carrier,
-            !callRoutes.unrouted([number], portedTo: gaining, with: .none).isEmpty
+            !routes.unrouted([number], portedTo: gaining, with: .none).isEmpty
         {
             let rule: String =
                 "is required, because carrier \(gaining) has no default LRN for \(number). Set one, or give the port an LRN or a SIP address"

@@ -9,7 +9,7 @@ struct PortInController: Controller {
     let registry: Registry
     let configuration: APIConfiguration
 
-    var routes: [Route] { [Route(API.v1.ports.portIn, create)] }
+    var handlers: [Handler] { [Handler(API.v1.ports.portIn, create)] }
 
     private func create(_ call: APIRequest, _ body: Model<API.PortInRequest>) async throws -> Reply<API.PortInReport> {
         let (command, list) = (

@@ -7,7 +7,7 @@ import RegistryHTTP
 struct PortQueueController: Controller {
     let registry: Registry
 
-    var routes: [Route] { [Route(API.v1.ports.queue, list)] }
+    var handlers: [Handler] { [Handler(API.v1.ports.queue, list)] }
 
     private func list(_ call: APIRequest, _ query: Model<API.PortQueueQuery>) async throws -> Reply<API.PortQueuePage> {
         let caller = try call.identifiedCaller()

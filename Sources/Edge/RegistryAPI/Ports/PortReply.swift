@@ -48,7 +48,7 @@ struct PortReply {
             $0.number(
                 entry,
                 assignee: entry.record.ocn.flatMap(records.tables.company),
-                orderReference: registry.orderBook.reference(of: entry.record, for: caller),
+                orderReference: registry.portOrderBook.reference(of: entry.record, for: caller),
                 caller: caller,
                 now: records.now,
                 isForPortDesk: true

@@ -7,16 +7,16 @@ import RegistryHTTP
 struct PortReversalController: Controller {
     let registry: Registry
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.portReversals
         return [
-            Route(api.requestForNumber) { call, body in
+            Handler(api.requestForNumber) { call, body in
                 try await request(.number(try call.number()), body, call)
             },
-            Route(api.requestForOrder) { call, body in
+            Handler(api.requestForOrder) { call, body in
                 try await request(.order(try call.identifier(of: "port order")), body, call)
             },
-            Route(api.list, list), Route(api.show, show),
+            Handler(api.list, list), Handler(api.show, show),
             answer(api.approve, .approve), answer(api.reject, .decline), answer(api.cancel, .withdraw),
         ]
     }
@@ -29,8 +29,8 @@ struct PortReversalController: Controller {
         Reply(try await registry.portReversals.request(subject, cause: body.cause, try call.command()), model)
     }
 
-    private func answer(_ endpoint: PortReversalEndpoints.Step, _ step: AnswerReversal.Step) -> Route {
-        Route(endpoint) { call in
+    private func answer(_ endpoint: PortReversalEndpoints.Step, _ step: AnswerReversal.Step) -> Handler {
+        Handler(endpoint) { call in
             let id = try call.identifier(of: "port reversal")
             return Reply(try await registry.portReversals.answer(id, step, try call.command()), model)
         }

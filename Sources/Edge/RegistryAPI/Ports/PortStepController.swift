@@ -11,20 +11,20 @@ struct PortStepController: Controller {
 
     private typealias Addressing = @Sendable (APIRequest) throws -> PortAddress
 
-    var routes: [Route] {
-        routes(API.v1.ports.byNumber) { .number(try $0.number()) }
-            + routes(API.v1.ports.byID) { .order(try $0.identifier(of: "port")) }
+    var handlers: [Handler] {
+        handlers(API.v1.ports.byNumber) { .number(try $0.number()) }
+            + handlers(API.v1.ports.byID) { .order(try $0.identifier(of: "port")) }
     }
 
-    private func routes(_ api: PortStepEndpoints, _ addressing: @escaping Addressing) -> [Route] {
+    private func handlers(_ api: PortStepEndpoints, _ addressing: @escaping Addressing) -> [Handler] {
         /// `read` gets a function that validates the request's routing.
-        func route<Input>(
+        func handler<Input>(
             _ endpoint: PortStepEndpoints.Step<Input>,
             _ read:
                 @escaping @Sendable (Model<Input>, (Model<API.PortRoutings>) async throws -> PortOrderRouting.Changes)
                 async throws -> PortStep
-        ) -> Route {
-            Route(endpoint) { call, body in
+        ) -> Handler {
+            Handler(endpoint) { call, body in
                 let (address, command) = (try addressing(call), try call.command())
                 let step: PortStep = try await read(body) {
                     try .init($0, in: await portOrders.steps.plan(at: address, for: command.caller), configuration)
@@ -40,7 +40,7 @@ struct PortStepController: Controller {
                 )
                 var ignored: [NumberField] = []
                 if shown.number == nil, step.routing != .none, let gaining = shown.port?.gaining {
-                    ignored = await callRoutes.withoutLosingValues(step.routing, gaining: gaining).ignoredFields
+                    ignored = await routes.withoutLosingValues(step.routing, gaining: gaining).ignoredFields
                 }
                 return await PortReply(registry: registry).reply(
                     shown,
@@ -50,19 +50,19 @@ struct PortStepController: Controller {
             }
         }
         return [
-            Route(api.show) { call in try await show(try addressing(call), try call.identifiedCaller()) },
-            route(api.approve) { body, _ in .approve(dueAt: body.dueAt) },
-            route(api.reject) { body, _ in .reject(body.cause) },
-            route(api.dispute) { body, _ in .dispute(body.cause) },
-            route(api.cancel) { _, _ in .cancel },
-            route(api.resubmit) {
+            Handler(api.show) { call in try await show(try addressing(call), try call.identifiedCaller()) },
+            handler(api.approve) { body, _ in .approve(dueAt: body.dueAt) },
+            handler(api.reject) { body, _ in .reject(body.cause) },
+            handler(api.dispute) { body, _ in .dispute(body.cause) },
+            handler(api.cancel) { _, _ in .cancel },
+            handler(api.resubmit) {
                 .resubmit(try PortDetails($0.details), routing: try await $1($0.routing), dueAt: $0.dueAt)
             },
-            route(api.remark) { body, _ in .remark(body.text) },
-            route(api.correct) { body, _ in .correct(try PortDetails(body.details)) },
-            route(api.reschedule) { body, _ in .move(to: body.dueAt) },
-            route(api.portNow) { _, _ in .portNow },
-            route(api.setRouting) { .route(try await $1(try $0.nested)) },
+            handler(api.remark) { body, _ in .remark(body.text) },
+            handler(api.correct) { body, _ in .correct(try PortDetails(body.details)) },
+            handler(api.reschedule) { body, _ in .move(to: body.dueAt) },
+            handler(api.portNow) { _, _ in .portNow },
+            handler(api.setRouting) { .route(try await $1(try $0.nested)) },
         ]
     }
 

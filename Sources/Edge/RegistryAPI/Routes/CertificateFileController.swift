@@ -18,10 +18,10 @@ struct CertificateFileController: Controller {
     /// any time.
     private static let age = 3_600
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.certificates
         return [
-            Route(api.numberFile, show), route(api.revocationList) { ByteBuffer(bytes: $0) },
+            Handler(api.numberFile, show), route(api.revocationList) { ByteBuffer(bytes: $0) },
             route(api.revocationListPEM) { ByteBuffer(string: Self.pem($0)) },
         ]
     }
@@ -30,8 +30,8 @@ struct CertificateFileController: Controller {
     private func route(
         _ endpoint: Endpoint<Void, API.NoQuery, API.Unparsed>,
         _ body: @escaping @Sendable ([UInt8]) -> ByteBuffer
-    ) -> Route {
-        Route(endpoint) { call in
+    ) -> Handler {
+        Handler(endpoint) { call in
             Reply(raw: try await list(call, type: endpoint.details.media[0].type, body))
         }
     }
@@ -41,7 +41,7 @@ struct CertificateFileController: Controller {
         // A published address has the country code but no plus sign, whatever the home country is.
         let published = TelephoneNumber(digits: try call.parameter("number"))
         let typed = published == nil ? try call.number() : try? call.number()
-        guard callRoutes.isReady else { throw Problem.notServing(callRoutes) }
+        guard routes.isReady else { throw Problem.notServing(routes) }
         let find = { certificates.file(String(name.dropLast(Self.ending.count)), of: $0) }
         guard name.hasSuffix(Self.ending), let file = published.flatMap(find) ?? typed.flatMap(find)
         else { throw Problem(.noSuchResource, "The number does not have this certificate, or no longer has it.") }
@@ -61,7 +61,7 @@ struct CertificateFileController: Controller {
         type: String,
         _ body: ([UInt8]) -> ByteBuffer
     ) async throws(Problem) -> Response {
-        guard callRoutes.isReady else { throw .notServing(callRoutes) }
+        guard routes.isReady else { throw .notServing(routes) }
         // Unlike a route, the list needs the index.
         guard !call.records.isRebuildingIndex else { throw call.configuration.notReady(call.records) }
         guard let signed = await certificates.revocationList() else {

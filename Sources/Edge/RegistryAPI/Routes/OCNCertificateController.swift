@@ -7,11 +7,11 @@ import RegistryHTTP
 struct OCNCertificateController: Controller {
     let registry: Registry
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.certificates
         return [
-            Route(api.list, list), Route(api.create, create), Route(api.show, show), Route(api.remove, remove),
-            Route(api.history, history),
+            Handler(api.list, list), Handler(api.create, create), Handler(api.show, show), Handler(api.remove, remove),
+            Handler(api.history, history),
         ]
     }
 

@@ -13,12 +13,12 @@ struct RDAPController: Controller {
     let registry: Registry
     let configuration: APIConfiguration
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.rdap
         return [
-            Route(api.number) { call in try show(try call.parameter("number"), call) },
-            Route(api.domain, showDomain),
-            Route(api.help) { (_: APIRequest) in Self.reply { $0.notices = [Self.help] } },
+            Handler(api.number) { call in try show(try call.parameter("number"), call) },
+            Handler(api.domain, showDomain),
+            Handler(api.help) { (_: APIRequest) in Self.reply { $0.notices = [Self.help] } },
         ]
     }
 
@@ -32,13 +32,13 @@ struct RDAPController: Controller {
 
     private func show(_ text: String, _ call: APIRequest) throws -> Reply<API.DirectoryObject> {
         let number = try DirectoryQuestion.number(text, configuration)
-        guard directory.isReady else { throw Problem.notServing(callRoutes) }
+        guard directory.isReady else { throw Problem.notServing(routes) }
         do throws(RequestFailure) {
             let entry = try directory.entry(of: number, from: call.origin.address)
             return Self.reply { Self.describe(entry, in: &$0) }
         } catch {
             guard error.refusal == nil else { throw error }
-            throw Problem.notServing(callRoutes)
+            throw Problem.notServing(routes)
         }
     }
 

@@ -11,9 +11,9 @@ struct RouteController: Controller {
     let registry: Registry
     let configuration: APIConfiguration
 
-    var routes: [Route] {
+    var handlers: [Handler] {
         let api = API.v1.routes
-        return [Route(api.show, show), Route(api.lookUp, list), Route(api.yeti, showForYeti)]
+        return [Handler(api.show, show), Handler(api.lookUp, list), Handler(api.yeti, showForYeti)]
     }
 
     private func show(_ call: APIRequest) async throws -> Reply<API.NumberRoute> {
@@ -48,7 +48,7 @@ struct RouteController: Controller {
     /// SIP addresses aren't public, so only a caller that may follow the route feed gets them.
     private func json(_ entry: Routes.Entry, for caller: Caller?) -> [UInt8] {
         let addresses: [String] = SIPAddresses.inOrder(entry.reachability)
-        guard !addresses.isEmpty, callRoutes.showsAddresses(to: caller) else { return entry.route.json() }
+        guard !addresses.isEmpty, routes.showsAddresses(to: caller) else { return entry.route.json() }
         return entry.route.json(sipAddresses: addresses.map { String(decoding: SwitchURI.escaped($0), as: UTF8.self) })
     }
 
@@ -59,9 +59,9 @@ struct RouteController: Controller {
 
     /// Returns a number's route. `caller` is `nil` for an anonymous request, which may read any route.
     private func entry(_ number: TelephoneNumber, _ caller: Caller?) throws(Problem) -> Routes.Entry {
-        if let denial = callRoutes.denial(of: number, caller: caller) { throw Problem(refused: denial) }
-        let entry = callRoutes.entry(of: number)
-        guard callRoutes.isReady else { throw .notServing(callRoutes) }
+        if let denial = routes.denial(of: number, caller: caller) { throw Problem(refused: denial) }
+        let entry = routes.entry(of: number)
+        guard routes.isReady else { throw .notServing(routes) }
         return entry
     }
 }

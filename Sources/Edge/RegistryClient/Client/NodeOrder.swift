@@ -1,5 +1,5 @@
 /// The order in which nodes are tried. The node that responded last comes first, and nodes that just failed come last.
-struct NodeOrder: Sendable {
+struct NodeRanking: Sendable {
     private var current = 0
     /// For each node, the time until which it stays at the end of the failover order. `nil` if the node's last attempt
     /// succeeded.
@@ -38,7 +38,7 @@ struct NodeOrder: Sendable {
     }
 
     mutating func failed(_ node: Int, now: ContinuousClock.Instant, distrust: Duration) {
-        distrustedUntil[node] = now + distrust * min(1 << min(failures[node], 16), NodeOrder.longestDistrust)
+        distrustedUntil[node] = now + distrust * min(1 << min(failures[node], 16), NodeRanking.longestDistrust)
         failures[node] += 1
         responsive.remove(node)
     }

@@ -17,7 +17,7 @@ public final class RegistryClient: Sendable {
     private let http: HTTPClient
     /// Health checks have their own connections, because the requests that they watch may use all others.
     private let healthChecks: HTTPClient
-    private let order: Mutex<NodeOrder>
+    private let order: Mutex<NodeRanking>
     private let clock = ContinuousClock()
 
     /// The maximum response size in bytes.
@@ -29,7 +29,7 @@ public final class RegistryClient: Sendable {
     public init(_ configuration: ClientConfiguration) throws {
         precondition(!configuration.nodes.isEmpty, "a client needs a node")
         self.configuration = configuration
-        order = Mutex(NodeOrder(count: configuration.nodes.count))
+        order = Mutex(NodeRanking(count: configuration.nodes.count))
         var settings = HTTPClient.Configuration()
         settings.timeout.connect = TimeAmount(configuration.connectTimeout)
         // This class handles failover. Retries in the connection pool would hide a dead node.

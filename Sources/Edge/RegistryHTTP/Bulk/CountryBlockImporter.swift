@@ -21,7 +21,7 @@ struct CountryBlockImporter: RowImporter {
         let (query, plan) = (context.settings.query, context.mapping.plan)
         let survey = try CountryBlockSurvey(list, mapping: context.mapping, pass: pass)
         // An old copy could lack a block that is to be freed.
-        if query.freeOmitted != nil, await !context.registry.orders.catchUpForImport() { throw Problem(.noQuorum) }
+        if query.freeOmitted != nil, await !context.registry.jobs.catchUpForImport() { throw Problem(.noQuorum) }
         (self.context, comparison) = (context, await BlockComparison(survey, country: plan.country, context.registry))
         for pair in ImportSettings.items(query.rename) {
             let sides: [String] = pair.split(separator: "=", maxSplits: 1).map(String.init)

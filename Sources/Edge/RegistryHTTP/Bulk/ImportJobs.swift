@@ -49,9 +49,9 @@ package final class ImportJobs: Sendable {
     }
 
     /// Adds a job in place of any that has ended. Returns the job that has the ID from now on.
-    func add(_ job: ImportJob, _ orders: Orders) -> ImportJob {
+    func add(_ job: ImportJob, _ storedJobs: Jobs) -> ImportJob {
         if !observesErasures.exchange(true, ordering: .relaxed) {
-            orders.observeErasures { [weak self] carrier, time in self?.forget(of: carrier, before: time) }
+            storedJobs.observeErasures { [weak self] carrier, time in self?.forget(of: carrier, before: time) }
         }
         return jobs.withLock { jobs in
             let key = Key(owner: job.request.caller.principal, id: job.request.id)

@@ -68,7 +68,7 @@ struct ImportRun {
         var base = ColumnMapping()
         base.plan = plan
         let (kept, fields) = (
-            await registry.orders.keptMappings(of: caller), await records.customFields.latest(for: caller)
+            await registry.jobs.keptMappings(of: caller), await records.customFields.latest(for: caller)
         )
         let carriers: CarrierNames? = query.kind == .migration ? records.carrierNames(in: plan.country) : nil
         let (table, importer): (ImportTable<List>, Importer)
@@ -97,7 +97,7 @@ struct ImportRun {
         if let mapping = table.layout.map(table.settings.adding(isOvertaken ? table.kept : nil).keptMapping),
             !query.dryRun, table.kept.map({ $0 != mapping }) ?? !mapping.isEmpty
         {
-            await registry.orders.keep(mapping, for: caller)
+            await registry.jobs.keep(mapping, for: caller)
         }
     }
 

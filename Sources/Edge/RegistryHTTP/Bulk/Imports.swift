@@ -17,7 +17,7 @@ package struct Imports: Sendable {
     }
 
     private var jobs: ImportJobs { configuration.imports }
-    private var orders: Orders { registry.orders }
+    private var storedJobs: Jobs { registry.jobs }
     private var records: Records { registry.records }
 
     // MARK: - Starting
@@ -81,8 +81,8 @@ package struct Imports: Sendable {
 
     /// Checks what doesn't depend on the file, before any of it is read. Returns the plan of its country.
     private func admit(_ settings: ImportSettings, _ caller: Caller) async throws -> NumberingPlan {
-        try orders.authorize(settings.kind, caller: caller)
-        if settings.kind.isPrivate, let company = orders.company(ofStranger: caller) {
+        try storedJobs.authorize(settings.kind, caller: caller)
+        if settings.kind.isPrivate, let company = storedJobs.company(ofStranger: caller) {
             let detail =
                 "Another member company runs this node, so it takes no file of \(company). Use one of your own nodes."
             throw Problem(.forbidden, detail, [.init("company", .string(company))])
@@ -101,7 +101,7 @@ package struct Imports: Sendable {
         {
             throw Problem(.requestIDReused)
         }
-        let known: ImportJob = jobs.add(job, orders)
+        let known: ImportJob = jobs.add(job, storedJobs)
         guard known === job else {
             guard known.digest == job.digest, known.settings == job.settings else { throw Problem(.requestIDReused) }
             return known
@@ -120,11 +120,11 @@ package struct Imports: Sendable {
         let (caller, isStored) = (job.request.caller, !job.settings.isDryRun)
         // The job's own lane is busy while it reads.
         let heartbeat = Task.detached {
-            if job.settings.isAwaited { try? await Task.sleep(for: Orders.importHeartbeat) }
+            if job.settings.isAwaited { try? await Task.sleep(for: Jobs.importHeartbeat) }
             while isStored, !Task.isCancelled {
                 job.update { $0.updatedAt = records.now }
-                await Task { await orders.store(import: job.summary) }.value
-                try? await Task.sleep(for: Orders.importHeartbeat)
+                await Task { await storedJobs.store(import: job.summary) }.value
+                try? await Task.sleep(for: Jobs.importHeartbeat)
             }
         }
         var outcome = ImportOutcome()
@@ -143,9 +143,9 @@ package struct Imports: Sendable {
         summary.updatedAt = records.now
         if job.isStopping { outcome.failure = nil }
         if isStored, !job.settings.isAwaited {
-            await Task { [summary] in await orders.store(import: summary) }.value
+            await Task { [summary] in await storedJobs.store(import: summary) }.value
         } else if isStored, outcome.rows > 0 || job.summary.updatedAt != summary.createdAt {
-            orders.noteLater { [summary] in await $0.store(import: summary) }
+            storedJobs.noteLater { [summary] in await $0.store(import: summary) }
         }
         job.end(as: summary, outcome)
         if job.settings.isAwaited, !isStored || job.isForgotten { jobs.remove(job) }
@@ -171,8 +171,8 @@ package struct Imports: Sendable {
     /// Returns an import of the caller's carrier, with its job if this node has that.
     package func find(_ id: Numbering.RequestID, caller: Caller) async throws -> (summary: JobSummary, job: ImportJob?)
     {
-        if ImportKind.allCases.allSatisfy({ (try? orders.authorize($0, caller: caller)) == nil }) {
-            try orders.authorize(.numbers, caller: caller)
+        if ImportKind.allCases.allSatisfy({ (try? storedJobs.authorize($0, caller: caller)) == nil }) {
+            try storedJobs.authorize(.numbers, caller: caller)
         }
         let job: ImportJob? = jobs[id, caller]
         let known: JobSummary? = if let job { job.summary } else { try await stored(id, caller) }
@@ -182,7 +182,7 @@ package struct Imports: Sendable {
                 "There is no such import. A preview is only at the node that took its file, until that restarts. Upload the file again."
             )
         }
-        try orders.authorize(kind, caller: caller)
+        try storedJobs.authorize(kind, caller: caller)
         if job == nil, summary.node == records.node, summary.importState?.isEnd == false {
             summary.importState = .interrupted
         }
@@ -192,7 +192,7 @@ package struct Imports: Sendable {
     }
 
     private func stored(_ id: Numbering.RequestID, _ caller: Caller) async throws(RequestFailure) -> JobSummary? {
-        do { return try await orders.storedImport(id, caller: caller) } catch {
+        do { return try await storedJobs.storedImport(id, caller: caller) } catch {
             guard error.refusal == .notFound else { throw error }
             return nil
         }

@@ -47,7 +47,7 @@ struct InventoryImporter: RowImporter {
 
     func apply(_ rows: [(line: Int, entry: InventoryRow)]) async throws(RequestFailure) -> ImportReport {
         let placed = rows.map { InventoryRow(line: $0, number: $1.number, ocn: $1.ocn, entry: $1.entry) }
-        var report: ImportReport = try await context.registry.orders.migrate(
+        var report: ImportReport = try await context.registry.jobs.migrate(
             placed,
             from: context.settings.query.name,
             isDryRun: context.settings.isDryRun,

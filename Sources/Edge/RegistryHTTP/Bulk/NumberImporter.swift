@@ -70,7 +70,7 @@ struct NumberImporter: RowImporter {
             do { try comparison.requireAgreement() } catch { throw ListProblem.heading(error, line: 1) }
             outcome.warnings += comparison.warnings
         }
-        isCaughtUp = count > Self.rowsForCatchingUp ? await context.registry.orders.catchUpForImport() : false
+        isCaughtUp = count > Self.rowsForCatchingUp ? await context.registry.jobs.catchUpForImport() : false
     }
 
     mutating func row(_ entry: NumberList.Entry, line: Int) throws(FieldError) -> ComparedRow<NumberImportRow> {
@@ -93,7 +93,7 @@ struct NumberImporter: RowImporter {
             row.line = line
             return row
         }
-        return try await context.registry.orders.importNumbers(placed, isCaughtUp: isCaughtUp, context.request)
+        return try await context.registry.jobs.importNumbers(placed, isCaughtUp: isCaughtUp, context.request)
     }
 
     var trial: NumberImporter? {

@@ -2,10 +2,10 @@ import Numbering
 import Registry
 import Replication
 
-extension Orders {
+extension Jobs {
     /// Runs a client's order in its turn. Building an order takes a tenth of its work, so a busy node turns it away before that.
-    package func place(_ order: Order, _ request: RegistryRequest, through queue: RequestQueue)
-        async throws(RequestFailure) -> OrderReport
+    package func place(_ order: JobSpec, _ request: RegistryRequest, through queue: RequestQueue)
+        async throws(RequestFailure) -> JobReport
     {
         let weight = weight(of: order)
         let turns = BatchAdmission.mayRefuse(weight) ? queue : nil

@@ -8,7 +8,7 @@ import RegistryContract
 /// Limits the number of concurrent streamed responses, and ends a response when the caller's API key or session is no
 /// longer valid.
 ///
-/// The API and the console pass every response of unknown length through this guard, so new routes are covered
+/// The API and the console pass every response of unknown length through this guard, so new endpoints are covered
 /// automatically. The listener disconnects clients that stop reading.
 package struct StreamGuard: Sendable {
     /// The error thrown when the caller's API key or session is revoked, expires or loses permissions while the
@@ -30,7 +30,7 @@ package struct StreamGuard: Sendable {
     /// Guards a response of unknown length.
     ///
     /// - Parameters:
-    ///   - response: The route's response, whose body has not been written yet.
+    ///   - response: The endpoint's response, whose body has not been written yet.
     ///   - access: The caller and the token that identified it, or `nil` for a public response.
     ///   - eventKind: The limit that applies if the response is an event stream.
     /// - Returns: The response with a guarded body.

@@ -8,16 +8,16 @@ import RegistryHTTP
 struct AccountPages: Sendable {
     let accounts: Accounts
 
-    var routes: [PageRoute] {
-        let access = PageRoute.Access.operation(.manageAccounts)
+    var handlers: [PageHandler] {
+        let access = PageHandler.Access.operation(.manageAccounts)
         return [
-            PageRoute(.get, "/people", access) { request in try await list(request) },
-            PageRoute(.post, "/people", access, failingOn: list, handle: make),
-            PageRoute(.post, "/people/{mail}/invite", access, failingOn: list, handle: invite),
-            PageRoute(.post, "/people/{mail}/role", access, failingOn: list, handle: changeRole),
-            PageRoute(.post, "/people/{mail}/remove-passkeys", access, failingOn: list, handle: removePasskeys),
-            PageRoute(.post, "/people/{mail}/forget-identity", access, failingOn: list, handle: forgetIdentity),
-            PageRoute(.post, "/people/{mail}/enable", access, failingOn: list) { request in
+            PageHandler(.get, "/people", access) { request in try await list(request) },
+            PageHandler(.post, "/people", access, failingOn: list, handle: make),
+            PageHandler(.post, "/people/{mail}/invite", access, failingOn: list, handle: invite),
+            PageHandler(.post, "/people/{mail}/role", access, failingOn: list, handle: changeRole),
+            PageHandler(.post, "/people/{mail}/remove-passkeys", access, failingOn: list, handle: removePasskeys),
+            PageHandler(.post, "/people/{mail}/forget-identity", access, failingOn: list, handle: forgetIdentity),
+            PageHandler(.post, "/people/{mail}/enable", access, failingOn: list) { request in
                 try await Self.setDisabled(false, request, accounts, back: "/people")
             },
         ]
@@ -56,33 +56,33 @@ struct AccountPages: Sendable {
                 matches(entry.record) && !shown.contains { $0.record.mail == entry.record.mail }
             }
         }
-        let model: Model = [
+        let display: Display = [
             "isAdministrator": role == .systemAdministrator, "mail": request.form["mail"] ?? "",
             "name": request.form["name"] ?? "", "ocn": request.form["ocn"] ?? "",
             "roles": Self.menu(roles, chosen: request.form["role"]),
             "list": list,
-            "rows": shown.map { entry -> Model in
+            "rows": shown.map { entry -> Display in
                 let account = entry.record
                 let (status, kind) = Self.status(account, at: now)
-                var row: Model = [
+                var row: Display = [
                     "mail": account.mail.text, "path": "/people/" + account.mail.text.percentEncoded,
                     "name": account.name.orPlaceholder, "role": account.roleLabel, "status": status, "class": kind,
                     "isDisabled": account.isDisabled, "hasPasskeys": !account.passkeys.isEmpty,
                     "hasIdentity": account.providerName != nil,
                     "isOwn": account.mail == request.caller?.account,
                     "canChange": role.mayAdminister(account.role) && account.mail != request.caller?.account,
-                    "updated": request.site.timeModel(account.updatedAt),
+                    "updated": request.site.timeDisplay(account.updatedAt),
                 ]
                 // A role can change within a carrier's staff or within the registry's, but not from one to the other.
                 let others = roles.filter { $0.isForAllCarriers == account.role.isForAllCarriers }
                 row["choices"] = Self.menu(others, chosen: account.isReadOnly ? Self.readOnly : account.role.rawValue)
                 row["canChangeRole"] =
                     others.contains(account.role) && account.mail != request.caller?.account
-                if let carrier = request.site.carrierModel(account.ocn) { row["carrier"] = carrier }
+                if let carrier = request.site.carrierDisplay(account.ocn) { row["carrier"] = carrier }
                 return row
             },
         ]
-        return request.page("people", title: "People", model, problem: problem)
+        return request.page("people", title: "People", display, problem: problem)
     }
 
     private static func table(_ site: Site) -> SortedList<Versioned<AccountRecord>> {
@@ -139,9 +139,9 @@ struct AccountPages: Sendable {
         command.id = Numbering.RequestID(String(command.id.text.prefix(57)) + "-invite") ?? command.id
         command.expectedVersion = nil
         let issued = try await accounts.invite(mail, command)
-        var model = CodeModel.make(issued, request.site, back: back, for: mail.text)
-        model["address"] = request.seen("/register?name=" + mail.text.percentEncoded)
-        return request.page("code", title: "Invitation", model)
+        var display = CodeDisplay.make(issued, request.site, back: back, for: mail.text)
+        display["address"] = request.seen("/register?name=" + mail.text.percentEncoded)
+        return request.page("code", title: "Invitation", display)
     }
 
     private func changeRole(_ request: PageRequest) async throws -> Response {
@@ -156,11 +156,11 @@ struct AccountPages: Sendable {
     /// The menus offer a read-only login as a role.
     private static let readOnly: String = "readOnly"
 
-    private static func menu(_ roles: [Role], chosen: String?) -> [Model] {
+    private static func menu(_ roles: [Role], chosen: String?) -> [Display] {
         let options = roles.flatMap {
             [($0.rawValue, $0.label)] + ($0 == .carrier ? [(readOnly, AccountRecord.readOnlyLabel)] : [])
         }
-        return Choices.model(options, chosen: chosen)
+        return Choices.display(options, chosen: chosen)
     }
 
     static func mail(_ request: PageRequest) throws -> MailAddress {

@@ -10,19 +10,19 @@ import RegistryHTTP
 struct CompanyLogInPages: Sendable {
     let sessions: Sessions
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/login/company", .anybody) { request in Self.form(request) },
-            PageRoute(.post, "/login/company", .anybody, handle: begin),
-            PageRoute(.get, ProviderRoundTrip.returnPath, .anybody, handle: finish),
+            PageHandler(.get, "/login/company", .anybody) { request in Self.form(request) },
+            PageHandler(.post, "/login/company", .anybody, handle: begin),
+            PageHandler(.get, ProviderRoundTrip.returnPath, .anybody, handle: finish),
         ]
     }
 
     private static func form(_ request: PageRequest, mail: String? = nil, problem: Explanation? = nil) -> Response {
-        let model: Model = [
+        let display: Display = [
             "mail": mail ?? request.query["name"] ?? "", "target": request.form["next"] ?? request.query["next"] ?? "",
         ]
-        return request.page("login-company", title: title, model, problem: problem)
+        return request.page("login-company", title: title, display, problem: problem)
     }
 
     private static let title = "Log in with your company"

@@ -11,11 +11,11 @@ struct ContactPages: Sendable {
 
     private static let root = "/numbers/{number}/contact"
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.post, Self.root, .operation(.setContact), handle: set),
-            PageRoute(.post, Self.root + "/verify", .operation(.verifyContact), handle: verify),
-            PageRoute(.post, Self.root + "/{kind}/remove", .operation(.removeContact), handle: remove),
+            PageHandler(.post, Self.root, .operation(.setContact), handle: set),
+            PageHandler(.post, Self.root + "/verify", .operation(.verifyContact), handle: verify),
+            PageHandler(.post, Self.root + "/{kind}/remove", .operation(.removeContact), handle: remove),
         ]
     }
 
@@ -24,7 +24,7 @@ struct ContactPages: Sendable {
             let address = try Self.address(request)
             _ = try await accounts.setContact(of: number, to: address, request.command(), from: request.origin)
             return
-                "We sent a code to \(ContactModel.text(address, request.site)). Enter the code to verify the contact."
+                "We sent a code to \(ContactDisplay.text(address, request.site)). Enter the code to verify the contact."
         }
     }
 

@@ -8,34 +8,34 @@ import RegistryHTTP
 struct DeparturePages: Sendable {
     let registry: Registry
 
-    var routes: [PageRoute] {
-        let access = PageRoute.Access.operation(.manageAccounts)
+    var handlers: [PageHandler] {
+        let access = PageHandler.Access.operation(.manageAccounts)
         return [
-            PageRoute(.get, "/people/{mail}/disable", access) { request in
+            PageHandler(.get, "/people/{mail}/disable", access) { request in
                 _ = try registry.accounts.show(AccountPages.mail(request), visibleTo: request.person())
                 return try show(request)
             },
-            PageRoute(.post, "/people/{mail}/disable", access, failingOn: show, handle: disable),
+            PageHandler(.post, "/people/{mail}/disable", access, failingOn: show, handle: disable),
         ]
     }
 
     private func show(_ request: PageRequest, problem: Explanation? = nil) throws -> Response {
         let (mail, caller) = (try AccountPages.mail(request), try request.person())
         let (keys, hooks) = registry.belongings(of: mail, visibleTo: caller)
-        let model: Model = [
+        let display: Display = [
             "mail": mail.text, "path": "/people/\(mail.text.percentEncoded)/disable",
             "activity": "/activity?author=" + mail.text.percentEncoded, "hasKeys": !keys.isEmpty,
             "hasHooks": !hooks.isEmpty,
-            "keys": keys.map { key -> Model in
+            "keys": keys.map { key -> Display in
                 [
                     "id": key.id, "name": key.name.orPlaceholder, "canKeep": key.ocn != nil,
                     "used": key.lastUsedAt.map { "last used " + TimeWords.ago($0, now: request.now) } ?? "never used",
                 ]
             },
             // The rest of a URL often has a token.
-            "hooks": hooks.map { ["id": $0.id, "name": WebAddress($0.url)?.host ?? $0.id] as Model },
+            "hooks": hooks.map { ["id": $0.id, "name": WebAddress($0.url)?.host ?? $0.id] as Display },
         ]
-        return request.page("departure", title: "Disable " + mail.text, model, problem: problem)
+        return request.page("departure", title: "Disable " + mail.text, display, problem: problem)
     }
 
     /// The kept keys change hands first, so that their programs never stop. What the form didn't show stays as it is.

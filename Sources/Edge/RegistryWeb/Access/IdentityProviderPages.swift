@@ -8,21 +8,21 @@ struct IdentityProviderPages: Sendable {
     let page: OCNPages
 
     private static let path = "/ocns/{ocn}/identity-provider"
-    private static let access: PageRoute.Access = .operation(.manageIdentityProvider)
+    private static let access: PageHandler.Access = .operation(.manageIdentityProvider)
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.post, Self.path, Self.access) { request in
+            PageHandler(.post, Self.path, Self.access) { request in
                 try await page.change(request, "Saved. Test the connection before users log in with it.") {
                     try await page.identityProviders.put($0, Self.draft(request), $1)
                 }
             },
-            PageRoute(.post, Self.path + "/remove", Self.access) { request in
+            PageHandler(.post, Self.path + "/remove", Self.access) { request in
                 try await page.change(request, "Removed. Users now log in with their passwords or passkeys.") {
                     try await page.identityProviders.remove($0, $1)
                 }
             },
-            PageRoute(.post, Self.path + "/test", Self.access, handle: test),
+            PageHandler(.post, Self.path + "/test", Self.access, handle: test),
         ]
     }
 
@@ -70,8 +70,8 @@ struct IdentityProviderPages: Sendable {
 }
 
 /// The identity provider's settings, as shown to the users who manage the provider.
-enum IdentityProviderModel {
-    static func make(_ providers: IdentityProviders, _ ocn: OCN, _ request: PageRequest) -> Model {
+enum IdentityProviderDisplay {
+    static func make(_ providers: IdentityProviders, _ ocn: OCN, _ request: PageRequest) -> Display {
         let record = request.caller.flatMap { try? providers.show(ocn, visibleTo: $0).record }
         let seen = request.seen(ProviderRoundTrip.returnPath)
         let addresses = request.site.configuration.api.providerReturnAddresses
@@ -82,13 +82,13 @@ enum IdentityProviderModel {
         )
         return [
             "path": "/ocns/\(ocn)/identity-provider", "isThere": record?.issuer != nil, "domains": domains,
-            "issuer": edit["issuer"], "clientID": edit["clientID"], "edit": edit.model,
+            "issuer": edit["issuer"], "clientID": edit["clientID"], "edit": edit.display,
             "hasSecret": record?.clientSecret != nil, "isRequired": record?.isRequired ?? false,
             "hadSecret": request.form.expectsSecret("clientSecret"), "ocnPage": "/ocns/\(ocn)",
             "acceptsUnverified": record?.acceptsUnverifiedEmail ?? false,
             "canAssign": request.may(.assignMailDomains, .init(ocn: ocn)),
             "formDomains": edit["mailDomains"],
-            "addresses": ([seen] + addresses.filter { $0 != seen }).map { ["address": $0] as Model },
+            "addresses": ([seen] + addresses.filter { $0 != seen }).map { ["address": $0] as Display },
         ]
     }
 }

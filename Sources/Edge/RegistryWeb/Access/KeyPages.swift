@@ -7,12 +7,12 @@ import Registry
 struct KeyPages: Sendable {
     let apiKeys: APIKeys
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/keys", .operation(.manageAPIKeys)) { request in try list(request) },
-            PageRoute(.post, "/keys", .operation(.manageAPIKeys), failingOn: list, handle: make),
-            PageRoute(.post, "/keys/{id}/revoke", .operation(.manageAPIKeys), failingOn: list, handle: revoke),
-            PageRoute(.post, "/keys/{id}/adopt", .operation(.manageAPIKeys), failingOn: list) { request in
+            PageHandler(.get, "/keys", .operation(.manageAPIKeys)) { request in try list(request) },
+            PageHandler(.post, "/keys", .operation(.manageAPIKeys), failingOn: list, handle: make),
+            PageHandler(.post, "/keys/{id}/revoke", .operation(.manageAPIKeys), failingOn: list, handle: revoke),
+            PageHandler(.post, "/keys/{id}/adopt", .operation(.manageAPIKeys), failingOn: list) { request in
                 try await apiKeys.adopt(request.parameter("id"), request.command())
                 return request.redirect("/keys", notice: "The API key is now yours, and works again.")
             },
@@ -28,18 +28,18 @@ struct KeyPages: Sendable {
         for key in keys.map(\.record) where key.revokedAt == nil {
             for maker in key.makers { descendants[maker, default: []].append(key) }
         }
-        let model: Model = [
+        let display: Display = [
             "isAdministrator": role == .systemAdministrator, "name": request.form["name"] ?? "",
             "ocn": request.form["ocn"] ?? "", "isEmpty": keys.isEmpty,
-            "roles": Choices.model(granted.map { ($0.rawValue, $0.label) }, chosen: request.form["role"]),
+            "roles": Choices.display(granted.map { ($0.rawValue, $0.label) }, chosen: request.form["role"]),
             "scopes": Numbering.Operation.allCases.filter { operation in
                 operation.isForAPIKeys && AuthorizationTable.permission(for: operation, role: role) != .denied
-            }.map { ["name": $0.rawValue, "text": $0.words] as Model },
-            "rows": keys.sorted { $0.record.createdAt > $1.record.createdAt }.map { entry -> Model in
+            }.map { ["name": $0.rawValue, "text": $0.words] as Display },
+            "rows": keys.sorted { $0.record.createdAt > $1.record.createdAt }.map { entry -> Display in
                 let (key, isStopped) = (entry.record, apiKeys.isStopped(entry.record))
-                var row: Model = [
+                var row: Display = [
                     "id": key.id, "name": key.name.orPlaceholder, "role": key.role.label,
-                    "created": request.site.timeModel(key.createdAt),
+                    "created": request.site.timeDisplay(key.createdAt),
                     "isUsable": key.isUsable(at: now),
                     "isStopped": isStopped, "isGood": key.isUsable(at: now) && !isStopped,
                     "canAdopt": isStopped && key.ocn != nil,
@@ -47,25 +47,25 @@ struct KeyPages: Sendable {
                         ? "revoked" : isStopped ? "stopped" : key.isUsable(at: now) ? "good" : "expired",
                     "scopeCount": "\(key.scopes.count)", "owner": key.owner?.text ?? "",
                 ]
-                if let carrier = request.site.carrierModel(key.ocn) { row["carrier"] = carrier }
-                if let used = key.lastUsedAt { row["used"] = request.site.timeModel(used) }
-                if let end = key.expiresAt { row["until"] = request.site.timeModel(end) }
+                if let carrier = request.site.carrierDisplay(key.ocn) { row["carrier"] = carrier }
+                if let used = key.lastUsedAt { row["used"] = request.site.timeDisplay(used) }
+                if let end = key.expiresAt { row["until"] = request.site.timeDisplay(end) }
                 if let revoker = key.revokedBy { row["revokedBy"] = revoker }
-                if let made = descendants[key.id] { row["made"] = Self.model(ofDescendants: made) }
+                if let made = descendants[key.id] { row["made"] = Self.display(ofDescendants: made) }
                 return row
             },
         ]
-        return request.page("keys", title: "API keys", model, problem: problem)
+        return request.page("keys", title: "API keys", display, problem: problem)
     }
 
     /// The keys that a revocation would take along. The row lists all of them, and the question names the first few.
-    private static func model(ofDescendants keys: [APIKeyRecord]) -> Model {
+    private static func display(ofDescendants keys: [APIKeyRecord]) -> Display {
         let named = keys.prefix(10).map { "\($0.name.orPlaceholder) (\($0.id))" }
         let more = keys.count > named.count ? ", and \(keys.count - named.count) more that its row lists" : ""
         return [
             "keyCount": keys.count == 1 ? "1 key" : "\(keys.count) keys",
             "summary": named.joined(separator: ", ") + more,
-            "madeKeys": keys.map { ["madeName": $0.name.orPlaceholder, "madeID": $0.id] as Model },
+            "madeKeys": keys.map { ["madeName": $0.name.orPlaceholder, "madeID": $0.id] as Display },
         ]
     }
 

@@ -9,31 +9,31 @@ struct LogInPages: Sendable {
     let sessions: Sessions
     let company: CompanyLogInPages
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/login", .anybody) { request in Self.form(request) },
-            PageRoute(.post, "/login", .anybody, handle: logIn),
-            PageRoute(.post, "/logout", .person, handle: logOut),
-            PageRoute(.post, "/logout-everywhere", .person, handle: logOutEverywhere),
+            PageHandler(.get, "/login", .anybody) { request in Self.form(request) },
+            PageHandler(.post, "/login", .anybody, handle: logIn),
+            PageHandler(.post, "/logout", .person, handle: logOut),
+            PageHandler(.post, "/logout-everywhere", .person, handle: logOutEverywhere),
         ]
     }
 
     static func form(_ request: PageRequest, name: String? = nil, problem: Explanation? = nil) -> Response {
         let isSubscriber = (request.form["as"] ?? request.query["as"]) == "subscriber"
         let target = request.form["next"] ?? request.query["next"] ?? ""
-        var model: Model = [
+        var display: Display = [
             "isSubscriber": isSubscriber, "name": name ?? request.query["name"] ?? "",
             "target": target, "targetQuery": target.percentEncoded,
             "challenge": PasskeyChallenge.make(request.formToken, at: request.now),
             "domain": request.passkeyDomain,
             "hasProviders": request.site.sessions.hasProviders,
         ]
-        if let company = request.records.nodeCompany { model["nodeCompany"] = company }
+        if let company = request.records.nodeCompany { display["nodeCompany"] = company }
         // Someone who has started to use a password needs the form, not the demo's buttons above it.
         if let demo = request.demo, problem == nil, request.query["name"] == nil {
-            model["demo"] = ["personas": demo.personas.map(DemoModel.persona)] as Model
+            display["demo"] = ["personas": demo.personas.map(DemoDisplay.persona)] as Display
         }
-        return request.page("login", title: "Log in", model, problem: problem)
+        return request.page("login", title: "Log in", display, problem: problem)
     }
 
     private func logIn(_ request: PageRequest) async throws -> Response {
@@ -118,8 +118,8 @@ struct LogInPages: Sendable {
 }
 
 /// An error shown above a form.
-enum AlertModel {
-    static func make(_ explanation: Explanation) -> Model {
+enum AlertDisplay {
+    static func make(_ explanation: Explanation) -> Display {
         [
             "title": explanation.title, "detail": explanation.detail, "advice": explanation.advice,
             "field": explanation.field ?? "", "isProposed": explanation.isProposed,

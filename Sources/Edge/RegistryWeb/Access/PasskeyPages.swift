@@ -8,14 +8,14 @@ struct PasskeyPages: Sendable {
     let sessions: Sessions
     let profile: ProfilePages
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/login/passkey", .anybody) { request in try await secondStep(request) },
-            PageRoute(.post, "/login/passkey", .anybody, handle: logIn),
-            PageRoute(.post, "/login/recovery", .anybody) { request in try await secondStep(request) },
-            PageRoute(.post, "/me/recovery-code", .operation(.setPasskey), handle: newRecoveryCode),
-            PageRoute(.post, "/me/passkeys", .operation(.setPasskey), failingOn: profile.page, handle: add),
-            PageRoute(.post, "/me/passkeys/{id}/remove", .operation(.setPasskey), handle: remove),
+            PageHandler(.get, "/login/passkey", .anybody) { request in try await secondStep(request) },
+            PageHandler(.post, "/login/passkey", .anybody, handle: logIn),
+            PageHandler(.post, "/login/recovery", .anybody) { request in try await secondStep(request) },
+            PageHandler(.post, "/me/recovery-code", .operation(.setPasskey), handle: newRecoveryCode),
+            PageHandler(.post, "/me/passkeys", .operation(.setPasskey), failingOn: profile.page, handle: add),
+            PageHandler(.post, "/me/passkeys/{id}/remove", .operation(.setPasskey), handle: remove),
         ]
     }
 
@@ -33,7 +33,7 @@ struct PasskeyPages: Sendable {
         }
         let usable = request.usable(account.passkeys)
         let isAdding = account.passkeys.isEmpty || code != nil
-        let model: Model = [
+        let display: Display = [
             "isAdding": isAdding, "isFirst": account.passkeys.isEmpty, "isElsewhere": !isAdding && usable.isEmpty,
             "target": request.form["next"] ?? request.query["next"] ?? "", "recoveryCode": code ?? "",
             "challenge": PasskeyChallenge.make(step, at: request.now), "host": request.host,
@@ -42,7 +42,7 @@ struct PasskeyPages: Sendable {
             "allowed": usable.map { Hexadecimal.encode($0.id) }.joined(separator: " "),
             "user": account.mail.text, "userID": request.newPasskeyUserHandle(),
         ]
-        return request.page("login-passkey", title: "Log in", model, problem: problem)
+        return request.page("login-passkey", title: "Log in", display, problem: problem)
     }
 
     private func logIn(_ request: PageRequest) async throws -> Response {

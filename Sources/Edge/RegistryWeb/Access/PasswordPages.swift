@@ -8,12 +8,12 @@ import RegistryHTTP
 struct PasswordPages: Sendable {
     let accounts: Accounts
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/forgot", .anybody) { request in forgot(request) },
-            PageRoute(.post, "/forgot", .anybody, handle: sendCode),
-            PageRoute(.get, "/register", .anybody) { request in register(request) },
-            PageRoute(.post, "/register", .anybody, handle: setPassword),
+            PageHandler(.get, "/forgot", .anybody) { request in forgot(request) },
+            PageHandler(.post, "/forgot", .anybody, handle: sendCode),
+            PageHandler(.get, "/register", .anybody) { request in register(request) },
+            PageHandler(.post, "/register", .anybody, handle: setPassword),
         ]
     }
 
@@ -22,8 +22,8 @@ struct PasswordPages: Sendable {
     }
 
     private func forgot(_ request: PageRequest, problem: Explanation? = nil) -> Response {
-        let model: Model = ["isSubscriber": isSubscriber(request), "name": request.form["name"] ?? ""]
-        return request.page("forgot", title: "Forgot password", model, problem: problem)
+        let display: Display = ["isSubscriber": isSubscriber(request), "name": request.form["name"] ?? ""]
+        return request.page("forgot", title: "Forgot password", display, problem: problem)
     }
 
     private func sendCode(_ request: PageRequest) async throws -> Response {
@@ -46,11 +46,11 @@ struct PasswordPages: Sendable {
     }
 
     private func register(_ request: PageRequest, problem: Explanation? = nil) -> Response {
-        let model: Model = [
+        let display: Display = [
             "isSubscriber": isSubscriber(request), "name": request.form["name"] ?? request.query["name"] ?? "",
             "isReset": (request.form["reset"] ?? request.query["reset"]) != nil,
         ]
-        return request.page("register", title: "Set your password", model, problem: problem)
+        return request.page("register", title: "Set your password", display, problem: problem)
     }
 
     private func setPassword(_ request: PageRequest) async throws -> Response {

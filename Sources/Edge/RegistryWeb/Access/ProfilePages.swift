@@ -7,12 +7,12 @@ struct ProfilePages: Sendable {
     let sessions: Sessions
     let accounts: Accounts
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/me", .person) { request in try page(request) },
-            PageRoute(.post, "/me/password", .person, handle: changePassword),
-            PageRoute(.post, "/me/sessions/{id}/end", .person, handle: endSession),
-            PageRoute(.get, "/my-number", .operation(.setPassword)) { request in
+            PageHandler(.get, "/me", .person) { request in try page(request) },
+            PageHandler(.post, "/me/password", .person, handle: changePassword),
+            PageHandler(.post, "/me/sessions/{id}/end", .person, handle: endSession),
+            PageHandler(.get, "/my-number", .operation(.setPassword)) { request in
                 guard let number = request.caller?.number else { return request.redirect("/") }
                 return request.redirect("/numbers/\(number)")
             },
@@ -22,39 +22,39 @@ struct ProfilePages: Sendable {
     func page(_ request: PageRequest, problem: Explanation? = nil) throws -> Response {
         let caller = try request.person()
         let sessions = try sessions.list(of: caller)
-        var model: Model = [
+        var display: Display = [
             "actor": caller.actor,
-            "sessions": sessions.reversed().map { entry -> Model in
+            "sessions": sessions.reversed().map { entry -> Display in
                 [
                     "id": entry.record.id.base32, "client": entry.record.client.orPlaceholder,
                     "browser": BrowserWords.make(entry.record.client.orPlaceholder),
                     "network": entry.record.network.orPlaceholder,
                     "method": BrowserWords.make(entry.record.method),
-                    "created": request.site.timeModel(entry.record.createdAt),
-                    "used": request.site.timeModel(entry.record.lastUsedAt),
+                    "created": request.site.timeDisplay(entry.record.createdAt),
+                    "used": request.site.timeDisplay(entry.record.lastUsedAt),
                     "isCurrent": entry.record.id == request.session, "token": request.formToken,
                     "request": request.records.identifiers.requestID().text,
                 ]
             },
         ]
         if let account = caller.account.flatMap({ request.records.tables.account($0)?.record }) {
-            model["passkeys"] = Self.passkeys(of: account, request)
+            display["passkeys"] = Self.passkeys(of: account, request)
         }
-        if let ocn = caller.ocn, let carrier = request.site.carrierModel(ocn) { model["carrier"] = carrier }
-        return request.page("me", title: "Your account", model, problem: problem)
+        if let ocn = caller.ocn, let carrier = request.site.carrierDisplay(ocn) { display["carrier"] = carrier }
+        return request.page("me", title: "Your account", display, problem: problem)
     }
 
-    private static func passkeys(of account: AccountRecord, _ request: PageRequest) -> Model {
+    private static func passkeys(of account: AccountRecord, _ request: PageRequest) -> Display {
         [
             "challenge": PasskeyChallenge.make(request.formToken, at: request.now),
             "domain": request.passkeyDomain, "user": account.mail.text,
             "userID": request.newPasskeyUserHandle(), "isEmpty": account.passkeys.isEmpty,
             "hasRecoveryCode": account.recoveryCode != nil,
             "allowed": account.passkeys.map { Hexadecimal.encode($0.id) }.joined(separator: " "),
-            "rows": account.passkeys.map { passkey -> Model in
+            "rows": account.passkeys.map { passkey -> Display in
                 [
                     "id": Hexadecimal.encode(passkey.id), "name": passkey.name.orPlaceholder, "domain": passkey.domain,
-                    "created": request.site.timeModel(passkey.createdAt), "token": request.formToken,
+                    "created": request.site.timeDisplay(passkey.createdAt), "token": request.formToken,
                     "request": request.records.identifiers.requestID().text,
                 ]
             },

@@ -6,10 +6,10 @@ import Registry
 struct ProgramPages: Sendable {
     let sessions: Sessions
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/login/program", .person, handle: ask),
-            PageRoute(.post, "/login/program", .person, handle: allow),
+            PageHandler(.get, "/login/program", .person, handle: ask),
+            PageHandler(.post, "/login/program", .person, handle: allow),
         ]
     }
 

@@ -10,8 +10,8 @@ struct SubscriptionPages: Sendable {
     /// The number page, which is shown again with the error if a form fails.
     let page: NumberPages
 
-    var routes: [PageRoute] {
-        [PageRoute(.post, "/numbers/{number}/subscribe", .anybody, handle: subscribe)]
+    var handlers: [PageHandler] {
+        [PageHandler(.post, "/numbers/{number}/subscribe", .anybody, handle: subscribe)]
     }
 
     private func subscribe(_ request: PageRequest) async throws -> Response {
@@ -36,11 +36,11 @@ struct SubscriptionPages: Sendable {
         code: String? = nil,
         problem: Explanation? = nil
     ) -> Response {
-        let model: Model = [
-            "number": request.site.numberModel(subscription.number), "mail": subscription.contact.text,
+        let display: Display = [
+            "number": request.site.numberDisplay(subscription.number), "mail": subscription.contact.text,
             "code": code ?? "", "typedCode": problem?.code == "wrong-code" ? "" : request.form["code"] ?? "",
         ]
-        return request.page("subscribe", title: "Get a number", model, problem: problem)
+        return request.page("subscribe", title: "Get a number", display, problem: problem)
     }
 
     private func take(_ request: PageRequest, _ subscription: Subscription) async throws -> Response {

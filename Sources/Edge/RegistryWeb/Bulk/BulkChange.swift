@@ -6,7 +6,7 @@ import Replication
 
 /// Says what a bulk action does: as a whole, and to each number, with old and new values.
 struct BulkChange {
-    private let order: Order
+    private let order: JobSpec
     private let request: PageRequest
     private let words: LossWords
     /// What the registry decided for each record, by the record's name.
@@ -14,7 +14,7 @@ struct BulkChange {
 
     private(set) var routes = RouteImpact()
 
-    init(_ order: Order, _ request: PageRequest) {
+    init(_ order: JobSpec, _ request: PageRequest) {
         self.order = order
         self.request = request
         words = LossWords(request: request)
@@ -35,9 +35,9 @@ struct BulkChange {
         guard !order.operation.isTaking, let command = try? request.command() else { return }
         var trial = order
         (trial.selection, trial.isDryRun) = (.numbers(selected), true)
-        let (orders, queue) = (request.site.orders, request.site.configuration.api.orderQueue)
+        let (jobs, queue) = (request.site.jobs, request.site.configuration.api.orderQueue)
         do {
-            _ = try await observing { [trial] in try await orders.place(trial, command, through: queue) }
+            _ = try await observing { [trial] in try await jobs.place(trial, command, through: queue) }
         } catch {
             // Without the old values, the page would suggest that the job loses nothing.
             if case RequestFailure.unavailable(.overloaded) = error { throw error }
@@ -51,7 +51,7 @@ struct BulkChange {
     }
 
     /// What happens to each field, and what else follows from the action.
-    var effects: [Model] {
+    var effects: [Display] {
         let edits = order.changes.texts.map { edit -> String in
             if let kind = TagEdit(rawValue: edit.name) {
                 return "\(kind == .add ? "Add" : "Remove") “\(edit.text)” and keep all other tags."
@@ -94,16 +94,16 @@ struct BulkChange {
     }
 
     /// For each field, how many of the numbers lose their value.
-    func losses(among numbers: [TelephoneNumber]) -> [Model] {
+    func losses(among numbers: [TelephoneNumber]) -> [Display] {
         numbers.compactMap { entries[$0.description] }.lossCounts.map { total in
             ["label": FieldWords.label(total.field), "numbers": CountWords.counted(total.count, "number")]
         }
     }
 
     /// Each number's outcome, with its old and new values.
-    func rows(_ results: [OrderReport.Result], isDryRun: Bool) -> [OutcomeRow] {
+    func rows(_ results: [JobReport.Result], isDryRun: Bool) -> [OutcomeRow] {
         let isListed =
-            PageRoute.admits(request.caller, .operation(.listHoldings)) && !(isDryRun && order.operation.isTaking)
+            PageHandler.admits(request.caller, .operation(.listHoldings)) && !(isDryRun && order.operation.isTaking)
         return results.map { result in
             var row = OrderPages.row(result, isDryRun: isDryRun, request.site)
             guard result.isDone else { return row }
@@ -119,15 +119,16 @@ struct BulkChange {
 
 extension OrderPages {
     /// Previews or runs an order, and shows its results on a page that leads `back`.
-    func page(for order: Order, unread: [String] = [], back: String, _ request: PageRequest) async throws -> Response {
-        let model: Model = ["results": try await results(of: order, unread: unread, request), "back": back]
-        return request.page("number-actions", title: order.operation.verb, model)
+    func page(for order: JobSpec, unread: [String] = [], back: String, _ request: PageRequest) async throws -> Response
+    {
+        let display: Display = ["results": try await results(of: order, unread: unread, request), "back": back]
+        return request.page("number-actions", title: order.operation.verb, display)
     }
 
-    /// Previews or runs an order, and returns the model of the `bulk-results` partial.
+    /// Previews or runs an order, and returns the display of the `bulk-results` partial.
     ///
     /// A preview ends with a button that submits exactly the previewed form again, this time for real.
-    func results(of order: Order, unread: [String] = [], _ request: PageRequest) async throws -> Model {
+    func results(of order: JobSpec, unread: [String] = [], _ request: PageRequest) async throws -> Display {
         var change = BulkChange(order, request)
         let report = try await change.observing { try await run(order, request) }
         let done = report.results.filter(\.isDone).map(\.number)
@@ -136,36 +137,36 @@ extension OrderPages {
             unread.prefix(50).map { OutcomeRow.invalid($0, "This is not a valid telephone number.") }
             + request.site.folded(outcomes)
         let counts = Dictionary(grouping: outcomes.map(\.outcome) + unread.map { _ in "invalid" }) { $0 }
-        var model: Model = [
+        var display: Display = [
             "isDryRun": order.isDryRun, "rows": Array(rows.prefix(Self.shownResults)),
             "isShortened": rows.count > Self.shownResults,
             "isNotDone": report.state == .notDone && !order.isDryRun, "isUndone": report.state == .undone,
             "counts": counts.sorted { $0.key < $1.key }.map {
-                ["name": $0.key, "count": "\($0.value.count)"] as Model
+                ["name": $0.key, "count": "\($0.value.count)"] as Display
             },
         ]
         if order.operation.isTaking, !order.isDryRun {
             let owner =
                 order.operation == .reserve ? "reserved" : request.caller?.carrier == nil ? "allocated" : "yours"
-            model["allocated"] =
+            display["allocated"] =
                 "\(CountWords.counted(done.count, "number")) \(done.count == 1 ? "is" : "are") \(owner)."
         }
         if order.operation == .allocate, !order.isDryRun {
-            model["offer"] = await request.addressOffer(for: done, of: order.changes.customer)
+            display["offer"] = await request.addressOffer(for: done, of: order.changes.customer)
         }
         if !order.isDryRun, outcomes.contains(where: \.isListed), (2...100).contains(done.runs.count) {
-            model["together"] = "/numbers?paste=" + done.runs.map(\.typed).joined(separator: "\n").percentEncoded
+            display["together"] = "/numbers?paste=" + done.runs.map(\.typed).joined(separator: "\n").percentEncoded
         }
-        model["effects"] = change.effects
+        display["effects"] = change.effects
         if !order.isDryRun, !done.isEmpty, request.caller?.role.isServed == false {
-            model["undo"] = Self.undoPath(try request.command().id)
+            display["undo"] = Self.undoPath(try request.command().id)
         }
-        model["shortfall"] = ReclaimWarning(partlyRestored: orders.partlyRestored(by: order, report.results))?.text
-        model["label"] = change.label(done.count)
+        display["shortfall"] = ReclaimWarning(partlyRestored: jobs.partlyRestored(by: order, report.results))?.text
+        display["label"] = change.label(done.count)
         let losses = change.losses(among: done)
-        model["losses"] = losses
-        let carriers = orders.sentences(naming: report.carriers, to: try request.person())
-        model["routes"] = (carriers + change.routes.sentences).map { ["text": $0] as Model }
+        display["losses"] = losses
+        let carriers = jobs.sentences(naming: report.carriers, to: try request.person())
+        display["routes"] = (carriers + change.routes.sentences).map { ["text": $0] as Display }
         if order.isDryRun, !done.isEmpty {
             var fields = request.form.pairs.filter { !["token", "request", "run"].contains($0.name) }
             // Another search could find other numbers.
@@ -173,12 +174,12 @@ extension OrderPages {
                 fields =
                     fields.filter { !["count", "number"].contains($0.name) } + done.map { ("number", $0.description) }
             }
-            model["apply"] =
+            display["apply"] =
                 [
                     "action": request.http.uri.path, "isDangerous": !losses.isEmpty,
-                    "fields": fields.map { ["name": $0.name, "value": $0.value] as Model },
-                ] as Model
+                    "fields": fields.map { ["name": $0.name, "value": $0.value] as Display },
+                ] as Display
         }
-        return model
+        return display
     }
 }

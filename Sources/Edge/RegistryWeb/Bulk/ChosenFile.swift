@@ -24,7 +24,7 @@ enum ChosenFile {
         )
         let (encoding, choice): (String?, String) = (request.query["encoding"], "choose its encoding below")
         // A customer's list is short, and is no reason to expose the readers of archives and workbooks to the public.
-        guard PageRoute.admits(request.caller, .operation(.importNumbers)) else {
+        guard PageHandler.admits(request.caller, .operation(.importNumbers)) else {
             do {
                 let text: String = try TextDecoder.text(of: bytes, encoding: encoding)
                 guard !text.utf8.contains(0) else { throw TableProblem.notText }

@@ -19,7 +19,7 @@ enum ImportForm {
             let all: [String] = form.all(name).filter { !$0.isEmpty }
             return all.isEmpty ? nil : all.joined(separator: ",")
         }
-        var query = RegistryContract.Model<API.ImportQuery>()
+        var query = Model<API.ImportQuery>()
         (query.kind, query.dryRun, query.country) = (kind, true, try request.chooseCountry(form)?.country)
         query.name = (form["name"].map { String($0.prefix(255)) }) ?? earlier?.query.name
         query.sheet = form.raw("sheet").flatMap { $0.isEmpty ? nil : $0 } ?? earlier?.query.sheet
@@ -51,20 +51,20 @@ enum ImportForm {
     }
 
     /// The options as they were entered, even if one is invalid.
-    static func model(_ form: FormValues, _ request: PageRequest) -> Model {
-        var model: Model = kinds(choosing: form["kind"].flatMap { ImportKind(rawValue: $0) }, request)
-        for name in ["ocn", "rename", "freeOmitted"] { model[name] = form[name] ?? "" }
-        model["source"] = form["name"] ?? ""
+    static func display(_ form: FormValues, _ request: PageRequest) -> Display {
+        var display: Display = kinds(choosing: form["kind"].flatMap { ImportKind(rawValue: $0) }, request)
+        for name in ["ocn", "rename", "freeOmitted"] { display[name] = form[name] ?? "" }
+        display["source"] = form["name"] ?? ""
         for name in [
             "ported", "replace", "addCustomers", "keepBlank", "keepReachability", "correctCustomer", "addCarriers",
             "moveInService",
-        ] { model[name] = form.flag(name) }
-        return model
+        ] { display[name] = form.flag(name) }
+        return display
     }
 
-    static func model(_ settings: ImportSettings?, _ request: PageRequest) -> Model {
-        let query: RegistryContract.Model<API.ImportQuery> = settings?.query ?? .init { $0.kind = .numbers }
-        let options: Model = [
+    static func display(_ settings: ImportSettings?, _ request: PageRequest) -> Display {
+        let query: Model<API.ImportQuery> = settings?.query ?? .init { $0.kind = .numbers }
+        let options: Display = [
             "ocn": query.ocn?.description ?? "", "ported": query.ported == true, "replace": query.replace == true,
             "addCustomers": query.addCustomers == true, "keepBlank": query.blankCells == .keep,
             "keepReachability": query.keepReachability == true, "correctCustomer": query.correctCustomer == true,
@@ -74,14 +74,14 @@ enum ImportForm {
         return options.merging(kinds(choosing: query.kind, request)) { $1 }
     }
 
-    private static func kinds(choosing chosen: ImportKind?, _ request: PageRequest) -> Model {
+    private static func kinds(choosing chosen: ImportKind?, _ request: PageRequest) -> Display {
         let kinds: [ImportKind] = ImportKind.allCases.filter {
-            PageRoute.admits(request.caller, .operation($0.operation))
+            PageHandler.admits(request.caller, .operation($0.operation))
         }
         return [
             "hasKinds": kinds.count > 1,
             "kinds": kinds.map {
-                ["value": $0.rawValue, "text": title($0), "isChosen": $0 == chosen ?? .numbers] as Model
+                ["value": $0.rawValue, "text": title($0), "isChosen": $0 == chosen ?? .numbers] as Display
             },
         ]
     }

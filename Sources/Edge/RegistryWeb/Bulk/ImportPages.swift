@@ -14,41 +14,41 @@ struct ImportPages: Sendable {
     /// The script posts a chosen file here as it is, with the form's values in the query.
     static let uploadPath: String = "/import/upload"
 
-    var routes: [PageRoute] {
-        let access: PageRoute.Access = .operation(.importNumbers)
-        let routes: [PageRoute] = [
-            PageRoute(.get, "/import", access) { request in
+    var handlers: [PageHandler] {
+        let access: PageHandler.Access = .operation(.importNumbers)
+        let handlers: [PageHandler] = [
+            PageHandler(.get, "/import", access) { request in
                 start(
                     request,
                     csv: try await DemoBillingFile.text(for: request, registry.freeNumbers) ?? "",
                     problem: nil
                 )
             },
-            PageRoute(.post, "/import", access, formLimit: TableForm.sizeLimit, handle: paste),
-            PageRoute(.post, Self.uploadPath, access, handle: upload),
-            PageRoute(.post, ChosenFile.path, .person, formLimit: TableForm.sizeLimit, handle: ChosenFile.read),
-            PageRoute(.get, "/imports/{id}", access) { try await show($0, problem: nil) },
-            PageRoute(.post, "/imports/{id}/preview", access, failingOn: show) { request in
+            PageHandler(.post, "/import", access, formLimit: TableForm.sizeLimit, handle: paste),
+            PageHandler(.post, Self.uploadPath, access, handle: upload),
+            PageHandler(.post, ChosenFile.path, .person, formLimit: TableForm.sizeLimit, handle: ChosenFile.read),
+            PageHandler(.get, "/imports/{id}", access) { try await show($0, problem: nil) },
+            PageHandler(.post, "/imports/{id}/preview", access, failingOn: show) { request in
                 let (imports, caller) = (imports(request), try request.person())
                 let preview: ImportJob = try await imports.job(id(request), caller: caller)
                 let settings = try ImportForm.settings(request.form, after: preview.settings, request)
                 return await open(try await imports.restart(preview, settings, caller: caller), request)
             },
-            PageRoute(.post, "/imports/{id}/confirm", access, failingOn: show) { request in
+            PageHandler(.post, "/imports/{id}/confirm", access, failingOn: show) { request in
                 await open(try await imports(request).confirm(id(request), caller: request.person()), request)
             },
-            PageRoute(.post, "/imports/{id}/cancel", access, failingOn: show) { request in
+            PageHandler(.post, "/imports/{id}/cancel", access, failingOn: show) { request in
                 let hadEnded: Bool = try await imports(request).job(id(request), caller: request.person()).hasEnded
                 let job: ImportJob = try await imports(request).cancel(id(request), caller: request.person())
                 return hadEnded
                     ? request.redirect("/import", notice: "The file was deleted.") : await open(job, request)
             },
-            PageRoute(.get, "/imports/{id}/rejected", access) { try await download(.rejected, $0) },
-            PageRoute(.get, "/imports/{id}/absent", access) { try await download(.absent, $0) },
+            PageHandler(.get, "/imports/{id}/rejected", access) { try await download(.rejected, $0) },
+            PageHandler(.get, "/imports/{id}/absent", access) { try await download(.absent, $0) },
         ]
-        return routes.map { route in
-            PageRoute(route.method, route.path, route.access, formLimit: route.formLimit) { request in
-                do { return try await route.handle(request) } catch let problem as Problem {
+        return handlers.map { handler in
+            PageHandler(handler.method, handler.path, handler.access, formLimit: handler.formLimit) { request in
+                do { return try await handler.handle(request) } catch let problem as Problem {
                     guard problem.code == .noSuchResource else { throw problem }
                     // The usual words would not say why an import or its file is gone.
                     throw Explanation(
@@ -76,11 +76,11 @@ struct ImportPages: Sendable {
         let isNew: Bool = request.http.method == .get
         let values: FormValues = isNew ? request.query : request.form
         _ = try? request.chooseCountry(values)
-        var model: Model = ImportForm.model(values, request)
-        if isNew { model["addCustomers"] = true }
-        (model["csv"], model["isSample"]) = (csv, isNew && !csv.isEmpty)
-        model["fileLimit"] = "\(request.site.configuration.api.imports.limits.fileSize)"
-        return request.page("import", title: "Import", model, problem: problem)
+        var display: Display = ImportForm.display(values, request)
+        if isNew { display["addCustomers"] = true }
+        (display["csv"], display["isSample"]) = (csv, isNew && !csv.isEmpty)
+        display["fileLimit"] = "\(request.site.configuration.api.imports.limits.fileSize)"
+        return request.page("import", title: "Import", display, problem: problem)
     }
 
     private func preview(_ body: Hummingbird.RequestBody, length: Int?, _ values: FormValues, _ request: PageRequest)
@@ -123,10 +123,12 @@ struct ImportPages: Sendable {
     private func show(_ request: PageRequest, problem: Explanation?) async throws -> Response {
         let (summary, job) = try await imports(request).find(id(request), caller: request.person())
         let page = ImportResults(summary, job, request)
-        var model: Model = page.model
-        if request.http.uri.path.hasSuffix("/preview") { model.merge(ImportForm.model(request.form, request)) { $1 } }
-        model["problem"] = (problem ?? page.failure).map { AlertModel.make($0) }
-        return request.page("import-results", title: page.title, model, status: problem?.status ?? .ok)
+        var display: Display = page.display
+        if request.http.uri.path.hasSuffix("/preview") {
+            display.merge(ImportForm.display(request.form, request)) { $1 }
+        }
+        display["problem"] = (problem ?? page.failure).map { AlertDisplay.make($0) }
+        return request.page("import-results", title: page.title, display, status: problem?.status ?? .ok)
     }
 
     private func download(_ list: Imports.List, _ request: PageRequest) async throws -> Response {

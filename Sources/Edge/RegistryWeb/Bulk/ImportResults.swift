@@ -27,14 +27,15 @@ struct ImportResults {
     private var state: ImportState { summary.importState ?? .done }
     var title: String { ImportForm.title(kind) }
 
-    var model: Model {
+    var display: Display {
         let settings: ImportSettings? = outcome?.settings ?? job?.settings
-        var model: Model = ImportForm.model(settings, request)
+        var display: Display = ImportForm.display(settings, request)
         let canChange: Bool = state.isEnd && job?.hasFile == true
         let isReading: Bool = state == .reading || state == .waiting
-        let own: Model = [
+        let own: Display = [
             "path": ImportPages.path(summary.id), "heading": title, "file": summary.file ?? "", "state": state.words,
-            "actor": HistoryModel.name(ofActor: summary.actor), "started": request.site.timeModel(summary.createdAt),
+            "actor": HistoryDisplay.name(ofActor: summary.actor),
+            "started": request.site.timeDisplay(summary.createdAt),
             "isDryRun": summary.isDryRun, "isRunning": !state.isEnd, "canChange": canChange,
             "canConfirm": canChange && state == .done, "total": "\(summary.total)", "position": "\(summary.position)",
             "progress": (isReading ? "" : ProgressText.grouped(summary.position) + " of ")
@@ -44,25 +45,25 @@ struct ImportResults {
             "undo": summary.isUndoable ? OrderPages.undoPath(summary.id) : "",
             "asksEncoding": outcome?.failure?.remedy?.setting == .encoding || settings?.encoding != nil,
             "encoding": settings?.encoding ?? "", "hasSheets": outcome?.failure?.remedy?.setting == .sheet,
-            "sheets": (outcome?.failure?.remedy?.choices ?? []).map { ["name": $0] as Model },
+            "sheets": (outcome?.failure?.remedy?.choices ?? []).map { ["name": $0] as Display },
         ]
-        model.merge(own) { $1 }
-        guard state.isEnd else { return model }
+        display.merge(own) { $1 }
+        guard state.isEnd else { return display }
         if let outcome, let sketch = outcome.sketch, let settings, canChange {
-            model["mapping"] = MappingModel.make(sketch, targets: outcome.targets, settings.query)
+            display["mapping"] = MappingDisplay.make(sketch, targets: outcome.targets, settings.query)
         }
         if let outcome, outcome.hasReport {
-            model["results"] = results(outcome)
+            display["results"] = results(outcome)
         } else if outcome == nil {
-            model["record"] =
+            display["record"] =
                 [
                     "counts": JobPages.result(summary),
                     "rejected": summary.rejected == 0 ? "" : ProgressText.grouped(summary.rejected),
-                    "reasons": summary.reasons.map { ["text": $0] as Model },
+                    "reasons": summary.reasons.map { ["text": $0] as Display },
                     "node": summary.node.map { "node \($0)" } ?? "its node",
-                ] as Model
+                ] as Display
         }
-        return model
+        return display
     }
 
     /// Why the job failed, in terms of the menus below.
@@ -98,7 +99,7 @@ struct ImportResults {
         return explanation
     }
 
-    private func results(_ outcome: ImportOutcome) -> Model {
+    private func results(_ outcome: ImportOutcome) -> Display {
         let (report, site, rejected) = (outcome.report, request.site, summary.rejected)
         let changes: [ImportFigure] = [
             ImportFigure(
@@ -117,7 +118,7 @@ struct ImportResults {
             ImportFigure(report.cleared, "values cleared", one: "value cleared"),
             ImportFigure(report.routes?.changed ?? 0, "with another route"),
         ]
-        let balance: [Model] = report.balance.map { line in
+        let balance: [Display] = report.balance.map { line in
             [
                 "carrier": line.group.ocn.map(site.carrier) ?? "none", "state": line.group.state.rawValue,
                 "inTable": ProgressText.grouped(line.listed), "inRegistry": ProgressText.grouped(line.standing),
@@ -126,27 +127,29 @@ struct ImportResults {
         }
         let columns: [TableSketch.Column] = outcome.sketch?.columns ?? []
         let notes: [String] = outcome.notes + [outcome.portNote].compactMap(\.self)
-        let own: Model = [
+        let own: Display = [
             "headline": ImportFigure.sentence(changes, otherwise: "No changes"),
             "others": ImportFigure.sentence(others),
-            "warnings": outcome.allWarnings(site.configuration.national).map { ["text": $0] as Model },
-            "notes": notes.map { ["text": $0] as Model },
-            "reasons": outcome.reasons.map { RejectionModel.make($0, site) }, "hasProblems": rejected > 0,
+            "warnings": outcome.allWarnings(site.configuration.national).map { ["text": $0] as Display },
+            "notes": notes.map { ["text": $0] as Display },
+            "reasons": outcome.reasons.map { RejectionDisplay.make($0, site) }, "hasProblems": rejected > 0,
             "isCut": outcome.rejectedRows.isCut,
             "absent": outcome.absent?.sentence(writing: site.configuration.national) ?? "",
             "guessed": columns.filter(\.isGuess).map(\.name).joined(separator: ", "),
             "suggested": columns.filter { $0.suggestion != nil }.map(\.name).joined(separator: ", "),
             "unused": outcome.unusedColumns.joined(separator: ", "), "balance": balance, "hasBalance": !balance.isEmpty,
             "hasNumbers": kind.isPrivate, "hasReadings": summary.isDryRun && !outcome.readings.isEmpty,
-            "readings": outcome.readings.map(\.model),
+            "readings": outcome.readings.map(\.display),
         ]
-        return own.merging(ImportedChanges(outcome: outcome, isDryRun: summary.isDryRun, request: request).model) { $1 }
+        return own.merging(ImportedChanges(outcome: outcome, isDryRun: summary.isDryRun, request: request).display) {
+            $1
+        }
     }
 }
 
 extension ReadingExamples.Example {
     /// A row of the `readings` partial.
-    var model: Model { ["line": "\(line)", "written": written, "result": result] }
+    var display: Display { ["line": "\(line)", "written": written, "result": result] }
 }
 
 extension ImportState {

@@ -9,7 +9,7 @@ struct ImportedChanges {
     let isDryRun: Bool
     let request: PageRequest
 
-    var model: Model {
+    var display: Display {
         let (report, limit) = (outcome.report, ImportResults.rowLimit)
         let changed: [String] = report.changedCustomers.prefix(limit).map { change in
             let fields = change.fields.map { "\($0.label) \($0.old.map { "from \($0) to " } ?? "")\($0.new ?? "")" }
@@ -19,7 +19,7 @@ struct ImportedChanges {
         let (overwrites, replaced) = (
             report.overwrites.prefix(10 * limit), isDryRun ? report.replaced.prefix(limit) : []
         )
-        let others: [Model] = replaced.flatMap { record, changes in
+        let others: [Display] = replaced.flatMap { record, changes in
             changes.map {
                 ["record": record, "label": FieldWords.label($0.field), "old": $0.old ?? "", "new": $0.new ?? ""]
             }
@@ -41,11 +41,11 @@ struct ImportedChanges {
         ]
     }
 
-    private static func list(_ id: String, _ verb: String, _ labels: [String], of total: Int) -> Model? {
+    private static func list(_ id: String, _ verb: String, _ labels: [String], of total: Int) -> Display? {
         guard total > 0 else { return nil }
         return [
             "id": id, "verb": verb, "isShort": total <= 20, "hasMore": total > labels.count,
-            "figure": ProgressText.grouped(total), "names": labels.map { ["label": $0] as Model },
+            "figure": ProgressText.grouped(total), "names": labels.map { ["label": $0] as Display },
         ]
     }
 

@@ -5,12 +5,12 @@ import Numbering
 import Registry
 import RegistryHTTP
 
-/// `/jobs`: past and running orders, bulk changes and imports.
+/// `/entries`: past and running orders, bulk changes and imports.
 struct JobPages: Sendable {
-    let orders: Orders
+    let jobs: Jobs
 
-    var routes: [PageRoute] {
-        [PageRoute(.get, "/jobs", .operation(.importNumbers), handle: list)]
+    var handlers: [PageHandler] {
+        [PageHandler(.get, "/jobs", .operation(.importNumbers), handle: list)]
     }
 
     private static func table() -> SortedList<JobSummary> {
@@ -32,19 +32,21 @@ struct JobPages: Sendable {
         let (caller, site) = (try request.person(), request.site)
         let table = Self.table()
         let read: SortedList<JobSummary>.Reader = { cursor, limit, _ in
-            var page = try await orders.list(after: cursor, limit: limit, withPreviews: false, caller: caller)
+            var page = try await jobs.list(after: cursor, limit: limit, withPreviews: false, caller: caller)
             while page.items.isEmpty, let next = page.next {
-                page = try await orders.list(after: next, limit: limit, withPreviews: false, caller: caller)
+                page = try await jobs.list(after: next, limit: limit, withPreviews: false, caller: caller)
             }
             return (page.items, page.next)
         }
         if table.isDownload(request) { return table.download(request, read: read) }
-        let (jobs, list) = try await table.page(request, read: read) { await orders.count(caller: caller) }
-        let model: Model = ["list": list, "jobs": jobs.map { Self.row($0, site, caller) }, "isEmpty": jobs.isEmpty]
-        return request.page("jobs", title: "Jobs", model)
+        let (entries, list) = try await table.page(request, read: read) { await jobs.count(caller: caller) }
+        let display: Display = [
+            "list": list, "jobs": entries.map { Self.row($0, site, caller) }, "isEmpty": entries.isEmpty,
+        ]
+        return request.page("jobs", title: "Jobs", display)
     }
 
-    private static func row(_ job: JobSummary, _ site: Site, _ caller: Caller) -> Model {
+    private static func row(_ job: JobSummary, _ site: Site, _ caller: Caller) -> Display {
         let isUnfinished = job.importState.map { $0 != .done } ?? !job.step.isEnd
         let isDone = job.step == .done
         let path: String =
@@ -58,15 +60,15 @@ struct JobPages: Sendable {
             "result": result(job),
             "undo": job.isUndoable ? OrderPages.undoPath(job.id) : "",
             "rejected": job.rejected == 0 ? "" : ProgressText.grouped(job.rejected),
-            "actor": HistoryModel.name(ofActor: job.actor, site.records.name(ofActor: job.actor, for: caller))
+            "actor": HistoryDisplay.name(ofActor: job.actor, site.records.name(ofActor: job.actor, for: caller))
                 + (job.carrier.map { " at \(site.carrier($0))" } ?? ""),
-            "started": site.timeModel(job.createdAt),
+            "started": site.timeDisplay(job.createdAt),
         ]
     }
 
     static func title(_ job: JobSummary) -> String {
         if let kind = job.importKind { return ImportForm.title(kind) }
-        let operation = Order.Operation(rawValue: job.kind)
+        let operation = JobSpec.Operation(rawValue: job.kind)
         guard operation == .update else { return operation?.verb ?? job.kind }
         if job.fields.count == 1, let edit = TagEdit(rawValue: job.fields[0]) {
             return edit == .add ? "Add tags" : "Remove tags"
@@ -90,7 +92,7 @@ struct JobPages: Sendable {
     }
 }
 
-extension OrderJob.Step {
+extension BulkJob.Step {
     func words(isDryRun: Bool) -> String {
         switch self {
         case .listing: "finding numbers"

@@ -5,14 +5,14 @@ import RegistryContract
 import RegistryHTTP
 
 /// Why some rows of an import were rejected, with the first of them.
-enum RejectionModel {
-    static func make(_ reason: ImportOutcome.Reason, _ site: Site) -> Model {
+enum RejectionDisplay {
+    static func make(_ reason: ImportOutcome.Reason, _ site: Site) -> Display {
         let first: ImportReport.RowFailure = reason.examples[0].failure
         var title: String = first.kind
         if case .rejected(.field(let error)) = first.reason {
             title = label(error) + title.dropFirst("The \(error.field)".count)
         }
-        let examples: [Model] = reason.examples.prefix(3).map { failure, row in
+        let examples: [Display] = reason.examples.prefix(3).map { failure, row in
             let own: String = detail(failure, site) ?? title
             return ["line": "\(failure.line)", "text": row, "detail": own == title ? "" : site.readable(own)]
         }
@@ -30,7 +30,7 @@ enum RejectionModel {
     private static func detail(_ failure: ImportReport.RowFailure, _ site: Site) -> String? {
         switch failure.reason {
         case .malformed, .unknown, .unavailable: nil
-        case .duplicate, .contested: failure.model.detail
+        case .duplicate, .contested: failure.display.detail
         case .contradicts(let other): "Line \(other) has the same number with another customer, status or route."
         case .rejected(.field(let error)):
             label(error) + (error.value.isEmpty ? "" : " “\(error.value)”") + " \(error.rule)."

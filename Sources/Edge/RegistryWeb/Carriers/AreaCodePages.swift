@@ -22,12 +22,12 @@ struct AreaCodePages: Sendable {
         ]
     )
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/area-codes", .anybody) { request in try list(request) },
-            PageRoute(.post, "/area-codes", .operation(.manageAreaCodes), failingOn: list, handle: add),
-            PageRoute(.get, "/area-codes/{code}", .anybody) { request in try await show(request) },
-            PageRoute(.post, "/area-codes/{code}", .operation(.manageAreaCodes), handle: change),
+            PageHandler(.get, "/area-codes", .anybody) { request in try list(request) },
+            PageHandler(.post, "/area-codes", .operation(.manageAreaCodes), failingOn: list, handle: add),
+            PageHandler(.get, "/area-codes/{code}", .anybody) { request in try await show(request) },
+            PageHandler(.post, "/area-codes/{code}", .operation(.manageAreaCodes), handle: change),
         ]
     }
 
@@ -40,11 +40,11 @@ struct AreaCodePages: Sendable {
         }
         if Self.table.isDownload(request) { return Self.table.download(found, request) }
         let (shown, list) = Self.table.page(of: found, request)
-        let model: Model = [
+        let display: Display = [
             "q": request.query["q"] ?? "", "canManage": request.may(.manageAreaCodes, .common),
             "isEmpty": found.isEmpty,
             "code": request.form["code"] ?? "", "place": request.form["place"] ?? "", "list": list,
-            "rows": shown.map { entry -> Model in
+            "rows": shown.map { entry -> Display in
                 [
                     "code": entry.record.areaCode.written, "path": "/area-codes/\(entry.record.areaCode)",
                     "place": entry.record.place ?? "", "country": entry.record.country ?? "",
@@ -53,7 +53,7 @@ struct AreaCodePages: Sendable {
                 ]
             },
         ]
-        return request.page("area-codes", title: "Area codes", model, problem: problem)
+        return request.page("area-codes", title: "Area codes", display, problem: problem)
     }
 
     private func add(_ request: PageRequest) async throws -> Response {
@@ -93,24 +93,24 @@ struct AreaCodePages: Sendable {
                 ("businessDays", "\(record.agingPolicy.businessDays)"),
             ]
         )
-        var model: Model = [
+        var display: Display = [
             "code": code.written, "path": "/area-codes/\(code)", "isOpen": record.status == .open,
             "isDeactivating": record.deactivation != nil, "kind": record.kind.rawValue, "place": record.place ?? "",
             "country": record.country ?? "", "timeZone": record.timeZone ?? "", "overlay": record.overlay ?? "",
             "residential": "\(aging.residentialDays)", "business": "\(aging.businessDays)", "linked": code.linked,
             "hasPlanAging": request.country.plan.aging != nil,
-            "version": "\(entry.version)", "updated": request.site.timeModel(record.updatedAt),
+            "version": "\(entry.version)", "updated": request.site.timeDisplay(record.updatedAt),
             "canManage": request.may(.manageAreaCodes, .common), "isSearched": record.kind == .geographic,
             "formPlace": edit["place"], "formZone": edit["timeZone"], "formOverlay": edit["overlay"],
-            "formResidential": edit["residentialDays"], "formBusiness": edit["businessDays"], "edit": edit.model,
+            "formResidential": edit["residentialDays"], "formBusiness": edit["businessDays"], "edit": edit.display,
         ]
         if let caller = request.caller, request.may(.manageAreaCodes, .common),
             let history = try? await request.site.log.history(of: .areaCode(code), caller: caller)
         {
-            model["history"] = HistoryModel.make(history, request.site, limit: 12)
-            model["chain"] = HistoryModel.chain(history)
+            display["history"] = HistoryDisplay.make(history, request.site, limit: 12)
+            display["chain"] = HistoryDisplay.chain(history)
         }
-        return request.page("area-code", title: "Area code \(code.written)", model, problem: problem)
+        return request.page("area-code", title: "Area code \(code.written)", display, problem: problem)
     }
 
     private func change(_ request: PageRequest) async throws -> Response {

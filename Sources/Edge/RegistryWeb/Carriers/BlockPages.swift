@@ -10,14 +10,14 @@ struct BlockPages: Sendable {
     /// The order pages, which allocate the numbers that are selected in the grid.
     let orderPages: OrderPages
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/blocks", .anybody) { request in try await list(request) },
-            PageRoute(.post, "/blocks", .operation(.manageBlocks), failingOn: list, handle: grant),
-            PageRoute(.get, "/blocks/{block}", .anybody) { request in try await show(request) },
-            PageRoute(.post, "/blocks/{block}/take", .operation(.allocateNumber), handle: take),
-            PageRoute(.post, "/blocks/{block}/change", .operation(.manageBlocks), handle: change),
-            PageRoute(.post, "/blocks/{block}/routing", .operation(.setRouting), handle: route),
+            PageHandler(.get, "/blocks", .anybody) { request in try await list(request) },
+            PageHandler(.post, "/blocks", .operation(.manageBlocks), failingOn: list, handle: grant),
+            PageHandler(.get, "/blocks/{block}", .anybody) { request in try await show(request) },
+            PageHandler(.post, "/blocks/{block}/take", .operation(.allocateNumber), handle: take),
+            PageHandler(.post, "/blocks/{block}/change", .operation(.manageBlocks), handle: change),
+            PageHandler(.post, "/blocks/{block}/routing", .operation(.setRouting), handle: setRouting),
         ]
     }
 
@@ -44,24 +44,25 @@ struct BlockPages: Sendable {
         let table = Self.table(request.site)
         if table.isDownload(request) { return table.download(request, read: read) }
         let (shown, list) = try await table.page(request, read: read) { await blocks.count(wanted) }
-        let model: Model = [
+        let display: Display = [
             "areaCode": query["areaCode"] ?? "", "ocn": query["ocn"] ?? "", "isOwn": isCarrier,
             "canManage": request.may(.manageBlocks, .common), "isEmpty": shown.isEmpty, "list": list,
-            "canRequest": request.caller?.carrier != nil && PageRoute.admits(request.caller, .operation(.requestBlock)),
+            "canRequest": request.caller?.carrier != nil
+                && PageHandler.admits(request.caller, .operation(.requestBlock)),
             "formBlock": request.form["block"] ?? "",
             "formOCN": request.form["ocn"] ?? "",
-            "rows": shown.map { block -> Model in
-                var row: Model = [
+            "rows": shown.map { block -> Display in
+                var row: Display = [
                     "block": block.prefix.description, "text": block.prefix.written,
                     "size": ProgressText.grouped(block.prefix.size), "vacancy": Self.vacancy(of: block, request),
                     "isClosed": block.availability == .closed,
-                    "updated": request.site.timeModel(block.updatedAt), "isChanging": block.deactivation != nil,
+                    "updated": request.site.timeDisplay(block.updatedAt), "isChanging": block.deactivation != nil,
                 ]
-                if let carrier = request.site.carrierModel(block.holder) { row["carrier"] = carrier }
+                if let carrier = request.site.carrierDisplay(block.holder) { row["carrier"] = carrier }
                 return row
             },
         ]
-        return request.page("blocks", title: "Blocks", model, problem: problem)
+        return request.page("blocks", title: "Blocks", display, problem: problem)
     }
 
     private static func table(_ site: Site) -> SortedList<BlockRecord> {
@@ -88,7 +89,7 @@ struct BlockPages: Sendable {
     }
 
     /// A link to a block: the key for its address, and its text.
-    static func link(_ prefix: BlockPrefix) -> Model { ["block": prefix.description, "text": prefix.written] }
+    static func link(_ prefix: BlockPrefix) -> Display { ["block": prefix.description, "text": prefix.written] }
 
     static func prefix(_ text: String) throws -> BlockPrefix {
         guard let prefix = PageCountry.current.block(text) else {
@@ -141,7 +142,7 @@ struct BlockPages: Sendable {
         }
     }
 
-    private func route(_ request: PageRequest) async throws -> Response {
+    private func setRouting(_ request: PageRequest) async throws -> Response {
         let prefix = try Self.prefix(try request.parameter("block"))
         return try await request.failing(on: show) {
             let start = ContinuousClock.now
@@ -191,46 +192,47 @@ struct BlockPages: Sendable {
         }
         let parts = prefix.parts + others.prefix(Self.partLimit)
         let record = stored ?? blocks.show(prefix.wholeCode)
-        var model: Model = [
+        var display: Display = [
             "block": prefix.description, "text": prefix.written, "hasParts": !parts.isEmpty,
             "isClosed": record?.record.availability == .closed, "isWithheld": record?.record.availability == .withheld,
             "hasRecord": stored != nil && others.isEmpty, "canManage": request.may(.manageBlocks, .common),
             "isAdministrator": request.caller?.role == .systemAdministrator, "formOCN": request.form["ocn"] ?? "",
         ]
-        model["range"] = [prefix.numbers.lowerBound, prefix.numbers.upperBound]
+        display["range"] = [prefix.numbers.lowerBound, prefix.numbers.upperBound]
             .map { request.site.configuration.national($0) }.joined(separator: " to ")
         if let own = stored?.record, let carrier = own.carrier(routedBy: request.caller),
             request.may(.setRouting, .init(ocn: carrier))
         {
-            model["canRoute"] = true
-            model["routingNumber"] = request.form["routingNumber"] ?? request.country.written(lrn: own.lrn(of: carrier))
-            model["isKept"] = own.keptLRNs.contains { $0.carrier == carrier }
+            display["canRoute"] = true
+            display["routingNumber"] =
+                request.form["routingNumber"] ?? request.country.written(lrn: own.lrn(of: carrier))
+            display["isKept"] = own.keptLRNs.contains { $0.carrier == carrier }
         }
-        if let carrier = request.site.carrierModel(record?.record.holder) { model["carrier"] = carrier }
-        if let record { model["updated"] = request.site.timeModel(record.record.updatedAt) }
-        if let center = record?.record.rateCenter { model["rateCentre"] = center.text }
-        if !others.isEmpty { model["overlaps"] = CountWords.counted(others.count, "block") }
+        if let carrier = request.site.carrierDisplay(record?.record.holder) { display["carrier"] = carrier }
+        if let record { display["updated"] = request.site.timeDisplay(record.record.updatedAt) }
+        if let center = record?.record.rateCenter { display["rateCentre"] = center.text }
+        if !others.isEmpty { display["overlaps"] = CountWords.counted(others.count, "block") }
         if !parts.isEmpty {
-            model["parts"] = parts.map { part -> Model in
-                var row: Model = ["block": part.description, "text": part.written]
+            display["parts"] = parts.map { part -> Display in
+                var row: Display = ["block": part.description, "text": part.written]
                 let holder = blocks.show(part)?.record.holder ?? record?.record.holder
-                if let carrier = request.site.carrierModel(holder) { row["carrier"] = carrier }
+                if let carrier = request.site.carrierDisplay(holder) { row["carrier"] = carrier }
                 return row
             }
         } else if prefix.size > 1_000 {
-            model["size"] = ProgressText.grouped(prefix.size)
-            model["canList"] =
-                PageRoute.admits(request.caller, .operation(.listHoldings))
+            display["size"] = ProgressText.grouped(prefix.size)
+            display["canList"] =
+                PageHandler.admits(request.caller, .operation(.listHoldings))
                 && request.caller?.isBarred(from: record?.record.holder) != true
         } else {
-            model["grid"] = try await grid(prefix, request)
+            display["grid"] = try await grid(prefix, request)
         }
-        return request.page("block", title: "Block " + prefix.written, model, problem: problem)
+        return request.page("block", title: "Block " + prefix.written, display, problem: problem)
     }
 
     /// Builds the grid of a small block, in rows of 50 numbers. The grid shows each number's state, and its
     /// carrier if that is not the block's holder. Both are public.
-    private func grid(_ prefix: BlockPrefix, _ request: PageRequest) async throws -> Model {
+    private func grid(_ prefix: BlockPrefix, _ request: PageRequest) async throws -> Display {
         let states = await numbers.states(in: prefix)
         let own = request.caller?.ocn
         let holder = (blocks.show(prefix) ?? blocks.show(prefix.wholeCode))?.record.holder
@@ -245,8 +247,8 @@ struct BlockPages: Sendable {
         var foreign = 0
         // In the open pool, a carrier sees other carriers' numbers apart from its own.
         let home = holder ?? own
-        let rows = (0..<(prefix.size + 49) / 50).map { row -> Model in
-            let cells = (0..<min(50, prefix.size - row * 50)).map { column -> Model in
+        let rows = (0..<(prefix.size + 49) / 50).map { row -> Display in
+            let cells = (0..<min(50, prefix.size - row * 50)).map { column -> Display in
                 let offset = row * 50 + column
                 let number = "+\(first + UInt64(offset))"
                 let standing = states[offset]
@@ -272,8 +274,8 @@ struct BlockPages: Sendable {
         return [
             "rows": rows, "canTake": canTake && counts[.available] != nil, "barred": barred == 0 ? "" : "\(barred)",
             "foreign": foreign == 0 ? "" : "\(foreign)",
-            "legend": NumberState.allCases.filter { counts[$0] != nil }.map { state -> Model in
-                ["state": request.site.stateModel(state), "count": "\(counts[state] ?? 0)"]
+            "legend": NumberState.allCases.filter { counts[$0] != nil }.map { state -> Display in
+                ["state": request.site.stateDisplay(state), "count": "\(counts[state] ?? 0)"]
             },
         ]
     }
@@ -287,7 +289,7 @@ struct BlockPages: Sendable {
                 throw Explanation.field("number", "is required. Select at least one available number")
             }
 
-            var order = Order(operation: .allocate, selection: .numbers(numbers))
+            var order = JobSpec(operation: .allocate, selection: .numbers(numbers))
             order.ocn = try request.ocn("ocn")
             order.changes = try await request.allocationChanges(
                 plan: request.country.policy.plan(of: prefix.numbers.lowerBound)

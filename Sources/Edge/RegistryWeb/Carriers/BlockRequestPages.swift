@@ -11,11 +11,11 @@ struct BlockRequestPages: Sendable {
     private static let pageSize = 50
     private static let suggestions = 12
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/block-requests", .operation(.requestBlock)) { request in try await list(request) },
-            PageRoute(.post, "/block-requests", .operation(.requestBlock), failingOn: list, handle: ask),
-            PageRoute(.get, "/block-requests/{id}", .operation(.requestBlock)) { request in try await show(request) },
+            PageHandler(.get, "/block-requests", .operation(.requestBlock)) { request in try await list(request) },
+            PageHandler(.post, "/block-requests", .operation(.requestBlock), failingOn: list, handle: ask),
+            PageHandler(.get, "/block-requests/{id}", .operation(.requestBlock)) { request in try await show(request) },
             answer("grant", .manageBlocks, "Block granted. The carrier will be notified.") { id, request in
                 // A block that was typed replaces the suggestion that is selected by default.
                 let block = try BlockPages.prefix(request.form["block"] ?? request.form["suggested"] ?? "")
@@ -61,21 +61,21 @@ struct BlockRequestPages: Sendable {
             caller: request.person()
         )
         let form = request.form
-        var model: Model = [
+        var display: Display = [
             "isAdministrator": isAdministrator, "isOpen": isOpen, "isEmpty": page.items.isEmpty,
             "areaCode": form["areaCode"] ?? "", "formPlace": form["place"] ?? "", "purpose": form["purpose"] ?? "",
             "ocn": form["ocn"] ?? "", "isWholeCode": form.flag("wholeCode"),
-            "rows": page.items.map { Self.model($0, request.site) },
+            "rows": page.items.map { Self.display($0, request.site) },
         ]
         if let next = page.next {
-            model["more"] = "/block-requests?" + (isOpen ? "" : "all=1&") + "cursor=\(next)"
+            display["more"] = "/block-requests?" + (isOpen ? "" : "all=1&") + "cursor=\(next)"
         }
-        return request.page("block-requests", title: "Block requests", model, problem: problem)
+        return request.page("block-requests", title: "Block requests", display, problem: problem)
     }
 
-    private static func model(_ entry: Versioned<BlockRequestRecord>, _ site: Site) -> Model {
+    private static func display(_ entry: Versioned<BlockRequestRecord>, _ site: Site) -> Display {
         let record = entry.record
-        var model: Model = [
+        var display: Display = [
             "id": record.id.text, "path": "/block-requests/\(record.id)",
             "areaCode": PageCountry.current.written(record.area),
             "purpose": record.purpose,
@@ -83,14 +83,14 @@ struct BlockRequestPages: Sendable {
                 ? "" : record.isWholeCode ? "10,000" : "1,000",
             "state": record.state.rawValue, "isOpen": record.state == .open,
             "class": record.state == .granted ? "tag-ok" : record.state == .refused ? "tag-bad" : "tag-warn",
-            "carrier": site.carrierModel(record.ocn) ?? [:], "created": site.timeModel(record.createdAt),
+            "carrier": site.carrierDisplay(record.ocn) ?? [:], "created": site.timeDisplay(record.createdAt),
             "version": "\(entry.version)",
         ]
         // Omit missing values so that the template skips their sections.
-        if let place = record.place { model["place"] = place }
-        if let block = record.block { model["block"] = BlockPages.link(block) }
-        if let reason = record.reason { model["reason"] = reason }
-        return model
+        if let place = record.place { display["place"] = place }
+        if let block = record.block { display["block"] = BlockPages.link(block) }
+        if let reason = record.reason { display["reason"] = reason }
+        return display
     }
 
     private func ask(_ request: PageRequest) async throws -> Response {
@@ -120,24 +120,24 @@ struct BlockRequestPages: Sendable {
         request.country.follow(record.area.countryCode)
         let measured = try await reports.utilization(for: record, caller: caller)
         let use = measured.row
-        var model = Self.model(entry, request.site)
+        var display = Self.display(entry, request.site)
         let canAnswer = blockRequests.allows(.refuse(reason: "Any reason"), on: entry, caller: caller)
-        model["canAnswer"] = canAnswer
+        display["canAnswer"] = canAnswer
         // A system administrator can do both, and needs only one way to end the request.
-        model["canWithdraw"] = !canAnswer && blockRequests.allows(.withdraw, on: entry, caller: caller)
-        model["formBlock"] = request.form["block"] ?? ""
-        model["formReason"] = request.form["reason"] ?? ""
-        model["formCenter"] =
+        display["canWithdraw"] = !canAnswer && blockRequests.allows(.withdraw, on: entry, caller: caller)
+        display["formBlock"] = request.form["block"] ?? ""
+        display["formReason"] = request.form["reason"] ?? ""
+        display["formCenter"] =
             request.form.raw("rateCentre") ?? measured.rateCenter?.text ?? record.place?.uppercased() ?? ""
-        model["hasBlocks"] = use?.utilization.capacity ?? 0 > 0
-        model["percent"] = "\(Int((use?.utilization.percent ?? 0).rounded()))"
-        if let center = measured.rateCenter { model["rateCenter"] = center.text }
-        model["assigned"] = "\(use?.utilization.assignedInBlocks ?? 0)"
-        model["assignedElsewhere"] = "\(use?.utilization.assigned ?? 0)"
-        model["available"] = "\(use?.utilization.available ?? 0)"
-        model["capacity"] = "\(use?.utilization.capacity ?? 0)"
-        if let months = use?.monthsToExhaust, months < 1_000 { model["months"] = "\(Int(months.rounded()))" }
-        model["isJustified"] = use?.justifiesGrowth ?? false
+        display["hasBlocks"] = use?.utilization.capacity ?? 0 > 0
+        display["percent"] = "\(Int((use?.utilization.percent ?? 0).rounded()))"
+        if let center = measured.rateCenter { display["rateCenter"] = center.text }
+        display["assigned"] = "\(use?.utilization.assignedInBlocks ?? 0)"
+        display["assignedElsewhere"] = "\(use?.utilization.assigned ?? 0)"
+        display["available"] = "\(use?.utilization.available ?? 0)"
+        display["capacity"] = "\(use?.utilization.capacity ?? 0)"
+        if let months = use?.monthsToExhaust, months < 1_000 { display["months"] = "\(Int(months.rounded()))" }
+        display["isJustified"] = use?.justifiesGrowth ?? false
         if canAnswer {
             let free = await freeNumbers.blocks(
                 in: record.area,
@@ -145,12 +145,12 @@ struct BlockRequestPages: Sendable {
                 isWholeCode: record.isWholeCode,
                 limit: Self.suggestions
             )
-            model["free"] = Choices.model(
+            display["free"] = Choices.display(
                 free.map { ($0.description, $0.written) },
                 chosen: request.form["suggested"] ?? free.first?.description
             )
         }
-        return request.page("block-request", title: "Block request", model, problem: problem)
+        return request.page("block-request", title: "Block request", display, problem: problem)
     }
 
     private func answer(
@@ -159,8 +159,8 @@ struct BlockRequestPages: Sendable {
         _ notice: String,
         _ answer:
             @escaping @Sendable (BlockRequestID, PageRequest) async throws -> Versioned<BlockRequestRecord>
-    ) -> PageRoute {
-        PageRoute(.post, "/block-requests/{id}/" + verb, .operation(operation)) { request in
+    ) -> PageHandler {
+        PageHandler(.post, "/block-requests/{id}/" + verb, .operation(operation)) { request in
             let id = try Self.id(request)
             return try await request.failing(on: show) {
                 _ = try await answer(id, request)

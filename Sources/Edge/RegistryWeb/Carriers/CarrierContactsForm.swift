@@ -7,7 +7,7 @@ import RegistryHTTP
 enum CarrierContactsForm {
     static let declines = "declinesSubscriberPorts"
 
-    static func model(_ record: OCNRecord, _ request: PageRequest) -> Model {
+    static func display(_ record: OCNRecord, _ request: PageRequest) -> Display {
         let canEdit = request.may(.manageAccounts, .init(ocn: record.ocn))
         // Append an empty row, which the user can fill in to add a contact.
         let contacts = (record.contacts + [OCNRecord.Contact(name: "")]).prefix(PutOCN.maximumContactCount)
@@ -18,7 +18,7 @@ enum CarrierContactsForm {
             ]
         }
         let edit = EditForm(request, fields + [(declines, record.takesSubscriberPorts ? "no" : "yes")])
-        let rows = contacts.indices.map { index -> Model in
+        let rows = contacts.indices.map { index -> Display in
             [
                 "index": "\(index)", "isSaved": index < record.contacts.count, "name": edit["contactName\(index)"],
                 "mail": edit["contactMail\(index)"], "telephone": edit["contactPhone\(index)"],
@@ -27,7 +27,7 @@ enum CarrierContactsForm {
         }
         return [
             "canEdit": canEdit,
-            "declines": edit[declines] == "yes", "edit": edit.model,
+            "declines": edit[declines] == "yes", "edit": edit.display,
             "contacts": rows, "hasContacts": !record.contacts.isEmpty,
             "recipients": recipients(record, namingManagers: canEdit, request.records) ?? "",
         ]

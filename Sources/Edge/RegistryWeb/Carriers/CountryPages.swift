@@ -5,17 +5,17 @@ import Registry
 
 /// `/countries`: the numbering plans and their rules.
 struct CountryPages: Sendable {
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/countries", .anybody) { request in
+            PageHandler(.get, "/countries", .anybody) { request in
                 let rows = request.country.policy.plans.map { Self.summary($0, request) }
                 return request.page("countries", title: "Countries", ["rows": rows])
             },
-            PageRoute(.get, "/countries/{code}", .anybody) { request in try Self.show(request) },
+            PageHandler(.get, "/countries/{code}", .anybody) { request in try Self.show(request) },
         ]
     }
 
-    private static func summary(_ plan: NumberingPlan, _ request: PageRequest) -> Model {
+    private static func summary(_ plan: NumberingPlan, _ request: PageRequest) -> Display {
         [
             "name": plan.title, "letters": plan.country, "isHomeCountry": plan.code == request.country.home.code,
             "sizes": plan.blockSizes.map { ProgressText.grouped($0) }.joined(separator: " · "),
@@ -28,19 +28,19 @@ struct CountryPages: Sendable {
             throw Explanation.notFound
         }
         request.country.follow(plan.code)
-        var model = summary(plan, request)
-        for key in ["trunkPrefix", "fictional"] { model[key] = text(plan.document[key]) }
-        model["holidays"] = BusinessCalendar(zone: .utc, plan: plan).holidays(from: request.now).map {
+        var display = summary(plan, request)
+        for key in ["trunkPrefix", "fictional"] { display[key] = text(plan.document[key]) }
+        display["holidays"] = BusinessCalendar(zone: .utc, plan: plan).holidays(from: request.now).map {
             TimeWords.date($0, .utc)
         }
         .joined(separator: " · ")
         let kinds = (plan.document["kinds"]?.members ?? []).compactMap { NumberingPlan.Kind(rawValue: $0.key) }
-        model["kinds"] = (kinds + (kinds.count < NumberingPlan.Kind.allCases.count ? [nil] : [])).map {
+        display["kinds"] = (kinds + (kinds.count < NumberingPlan.Kind.allCases.count ? [nil] : [])).map {
             porting(of: $0, plan, request)
         }
-        model["aging"] = plan.aging.map { "\($0.residentialDays) days, business \($0.businessDays) days" } ?? ""
+        display["aging"] = plan.aging.map { "\($0.residentialDays) days, business \($0.businessDays) days" } ?? ""
         for key in ["numbers", "withheld"] {
-            model[key] = items(plan.document[key]).map { entry -> Model in
+            display[key] = items(plan.document[key]).map { entry -> Display in
                 [
                     "prefix": text(entry["prefix"]), "digits": text(entry["digits"]),
                     "kind": text(entry["kind"] ?? "other").replacing("tollFree", with: "toll-free"),
@@ -49,14 +49,15 @@ struct CountryPages: Sendable {
                 ]
             }
         }
-        model["hasWithheld"] = !items(plan.document["withheld"]).isEmpty
-        model["hasSources"] = !items(plan.document["sources"]).isEmpty
-        model["sources"] = items(plan.document["sources"]).map { ["text": $0.description] as Model }
-        return request.page("country", title: plan.title, model)
+        display["hasWithheld"] = !items(plan.document["withheld"]).isEmpty
+        display["hasSources"] = !items(plan.document["sources"]).isEmpty
+        display["sources"] = items(plan.document["sources"]).map { ["text": $0.description] as Display }
+        return request.page("country", title: plan.title, display)
     }
 
     /// One row of the table of porting rules. Without a `kind`, it is for all other numbers.
-    private static func porting(of kind: NumberingPlan.Kind?, _ plan: NumberingPlan, _ request: PageRequest) -> Model {
+    private static func porting(of kind: NumberingPlan.Kind?, _ plan: NumberingPlan, _ request: PageRequest) -> Display
+    {
         var calendar = BusinessCalendar(zone: .utc, plan: plan)
         calendar.kind = kind
         let (rules, own) = (

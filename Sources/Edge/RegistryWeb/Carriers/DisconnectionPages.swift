@@ -9,8 +9,8 @@ struct DisconnectionPages: Sendable {
 
     private static let pageSize = 100
 
-    var routes: [PageRoute] {
-        [PageRoute(.get, "/reports/disconnected", .operation(.listHoldings), handle: show)]
+    var handlers: [PageHandler] {
+        [PageHandler(.get, "/reports/disconnected", .operation(.listHoldings), handle: show)]
     }
 
     private func show(_ request: PageRequest) async throws -> Response {
@@ -25,19 +25,19 @@ struct DisconnectionPages: Sendable {
         let page = try await reports.disconnections(query, caller: caller)
         if values["format"] != nil { return file(query, caller, request) }
         let filters = values.query(without: ["cursor"])
-        let model: Model = [
+        let display: Display = [
             "from": values["from"] ?? "", "through": values["through"] ?? "", "ocn": values["ocn"] ?? "",
             "isAdministrator": caller.role.isForAllCarriers, "isDisconnected": true, "filters": "",
             "isEmpty": page.items.isEmpty,
             "query": filters, "more": page.next.map { "/reports/disconnected?cursor=\($0)&" + filters } ?? "",
-            "rows": page.items.map { row -> Model in
+            "rows": page.items.map { row -> Display in
                 [
-                    "number": site.numberModel(row.number), "date": site.clock(row.time, site.pageZone),
+                    "number": site.numberDisplay(row.number), "date": site.clock(row.time, site.pageZone),
                     "carrier": row.ocn.map(site.carrier) ?? "", "isReassigned": row.isReassigned,
                 ]
             },
         ]
-        return request.page("disconnected", title: "Disconnected numbers", model)
+        return request.page("disconnected", title: "Disconnected numbers", display)
     }
 
     private func file(_ query: DisconnectionQuery, _ caller: Caller, _ request: PageRequest) -> Response {

@@ -12,14 +12,14 @@ struct MergerPages: Sendable {
 
     private static let pageSize = 50
 
-    var routes: [PageRoute] {
-        let access = PageRoute.Access.operation(.mergeCarriers)
+    var handlers: [PageHandler] {
+        let access = PageHandler.Access.operation(.mergeCarriers)
         return [
-            PageRoute(.get, "/mergers", access) { request in try await list(request) },
-            PageRoute(.post, "/mergers/review", access, failingOn: list, handle: review),
-            PageRoute(.post, "/mergers", access, failingOn: list, handle: start),
-            PageRoute(.get, "/mergers/{id}", access, handle: show),
-            PageRoute(.post, "/mergers/{id}/stop", access, handle: stop),
+            PageHandler(.get, "/mergers", access) { request in try await list(request) },
+            PageHandler(.post, "/mergers/review", access, failingOn: list, handle: review),
+            PageHandler(.post, "/mergers", access, failingOn: list, handle: start),
+            PageHandler(.get, "/mergers/{id}", access, handle: show),
+            PageHandler(.post, "/mergers/{id}/stop", access, handle: stop),
         ]
     }
 
@@ -29,14 +29,14 @@ struct MergerPages: Sendable {
             limit: Self.pageSize,
             caller: request.person()
         )
-        var model: Model = [
-            "rows": page.items.map { Self.model($0.record, request) }, "hasRows": !page.items.isEmpty,
+        var display: Display = [
+            "rows": page.items.map { Self.display($0.record, request) }, "hasRows": !page.items.isEmpty,
         ]
         for name in ["from", "to", "blocks"] {
-            model["form" + name.capitalizedFirst] = request.form[name] ?? request.query[name] ?? ""
+            display["form" + name.capitalizedFirst] = request.form[name] ?? request.query[name] ?? ""
         }
-        if let next = page.next { model["more"] = "/mergers?cursor=\(next.uuid)" }
-        return request.page("mergers", title: "Carrier mergers", model, problem: problem)
+        if let next = page.next { display["more"] = "/mergers?cursor=\(next.uuid)" }
+        return request.page("mergers", title: "Carrier mergers", display, problem: problem)
     }
 
     private func review(_ request: PageRequest) async throws -> Response {
@@ -44,7 +44,7 @@ struct MergerPages: Sendable {
         guard merger.state == .planned else {
             return request.redirect("/mergers/\(merger.id.uuid)", notice: "This merger is already running.")
         }
-        return request.page("merger", title: "Review merger", Self.model(merger, request))
+        return request.page("merger", title: "Review merger", Self.display(merger, request))
     }
 
     private func start(_ request: PageRequest) async throws -> Response {
@@ -56,9 +56,9 @@ struct MergerPages: Sendable {
         let id = try request.identifier()
         let caller = try request.person()
         let entry = try await mergers.show(id, caller: caller)
-        var model = Self.model(entry.record, request)
-        model["canStop"] = entry.record.state == .running && mergers.allowsStopping(entry, caller: caller)
-        return request.page("merger", title: "Carrier merger", model)
+        var display = Self.display(entry.record, request)
+        display["canStop"] = entry.record.state == .running && mergers.allowsStopping(entry, caller: caller)
+        return request.page("merger", title: "Carrier merger", display)
     }
 
     private func stop(_ request: PageRequest) async throws -> Response {
@@ -91,17 +91,17 @@ struct MergerPages: Sendable {
         return MergerScope(source: source, target: target, blocks: blocks)
     }
 
-    private static func model(_ merger: MergerRecord, _ request: PageRequest) -> Model {
+    private static func display(_ merger: MergerRecord, _ request: PageRequest) -> Display {
         let site = request.site
         let scope = merger.scope
         let (moved, planned) = (merger.moved[.numbers], merger.planned[.numbers])
         let isPlanned = merger.state == .planned
         let hidesCounts = request.caller.map(merger.hidesCounts) ?? true
         let kinds = MergerCounts.Kind.allCases.filter { $0.isPublic || !hidesCounts }
-        let counts = kinds.map { kind -> Model in
+        let counts = kinds.map { kind -> Display in
             ["name": kind.words, "count": ProgressText.grouped(isPlanned ? merger.planned[kind] : merger.moved[kind])]
         }
-        let conflicts = merger.conflicts.map { conflict -> Model in
+        let conflicts = merger.conflicts.map { conflict -> Display in
             let examples: [String] =
                 conflict.kind == .blockNotHeld
                 ? conflict.examples.compactMap { BlockPrefix($0)?.written }
@@ -120,8 +120,8 @@ struct MergerPages: Sendable {
             separator: scope.blocks.contains(where: \.isRange) ? ", " : " "
         )
         return [
-            "path": "/mergers/\(merger.id.uuid)", "from": site.carrierModel(scope.source) ?? [:],
-            "to": site.carrierModel(scope.target) ?? [:], "blocks": blocks,
+            "path": "/mergers/\(merger.id.uuid)", "from": site.carrierDisplay(scope.source) ?? [:],
+            "to": site.carrierDisplay(scope.target) ?? [:], "blocks": blocks,
             "again": "/mergers?from=\(scope.source)&to=\(scope.target)&blocks=\(blocks.percentEncoded)",
             "scope": scope.isWhole ? "Whole carrier" : CountWords.counted(scope.blocks.count, "chosen block"),
             "state": merger.state.rawValue.capitalizedFirst,
@@ -137,7 +137,7 @@ struct MergerPages: Sendable {
             "position": "\(moved)", "total": "\(max(moved, planned, 1))", "moved": ProgressText.grouped(moved),
             "planned": CountWords.counted(planned, "number"), "counts": counts, "conflicts": conflicts,
             "hasConflicts": !conflicts.isEmpty, "remaining": remaining.joined(separator: ", "),
-            "started": site.timeModel(merger.startedAt),
+            "started": site.timeDisplay(merger.startedAt),
         ]
     }
 }

@@ -27,14 +27,14 @@ struct OCNPages: Sendable {
         )
     }
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/ocns", .anybody) { request in try list(request) },
-            PageRoute(.post, "/ocns", .operation(.manageOCNs), failingOn: list, handle: put),
-            PageRoute(.get, "/ocns/{ocn}", .anybody) { request in try await show(request) },
-            PageRoute(.post, "/ocns/{ocn}", .operation(.manageOCNs), handle: edit),
-            PageRoute(.post, "/ocns/{ocn}/routing", .operation(.setRouting), handle: route),
-            PageRoute(.post, "/ocns/{ocn}/contacts", .operation(.manageAccounts), handle: setContacts),
+            PageHandler(.get, "/ocns", .anybody) { request in try list(request) },
+            PageHandler(.post, "/ocns", .operation(.manageOCNs), failingOn: list, handle: put),
+            PageHandler(.get, "/ocns/{ocn}", .anybody) { request in try await show(request) },
+            PageHandler(.post, "/ocns/{ocn}", .operation(.manageOCNs), handle: edit),
+            PageHandler(.post, "/ocns/{ocn}/routing", .operation(.setRouting), handle: setRouting),
+            PageHandler(.post, "/ocns/{ocn}/contacts", .operation(.manageAccounts), handle: setContacts),
         ]
     }
 
@@ -47,21 +47,21 @@ struct OCNPages: Sendable {
         }
         if Self.table.isDownload(request) { return Self.table.download(found, request) }
         let (shown, list) = Self.table.page(of: found, request)
-        let model: Model = [
+        let display: Display = [
             "q": request.query["q"] ?? "", "canManage": request.may(.manageOCNs, .common), "isEmpty": found.isEmpty,
             "formOCN": request.form["ocn"] ?? "", "company": request.form["company"] ?? "",
             "state": request.form["state"] ?? "",
-            "types": Choices.model(CompanyType.self, chosen: request.form["companyType"] ?? "UNKNOWN"),
+            "types": Choices.display(CompanyType.self, chosen: request.form["companyType"] ?? "UNKNOWN"),
             "list": list,
-            "rows": shown.map { entry -> Model in
+            "rows": shown.map { entry -> Display in
                 [
                     "ocn": entry.record.ocn.description, "company": entry.record.company,
                     "state": entry.record.state ?? "", "type": entry.record.companyType.rawValue,
-                    "isActive": entry.record.isActive, "updated": request.site.timeModel(entry.record.updatedAt),
+                    "isActive": entry.record.isActive, "updated": request.site.timeDisplay(entry.record.updatedAt),
                 ]
             },
         ]
-        return request.page("ocns", title: "Carriers", model, problem: problem)
+        return request.page("ocns", title: "Carriers", display, problem: problem)
     }
 
     private func put(_ request: PageRequest) async throws -> Response {
@@ -128,45 +128,45 @@ struct OCNPages: Sendable {
                 ("routing", RoutingForm.text(record.routing)),
             ]
         )
-        var model: Model = [
+        var display: Display = [
             "ocn": ocn.description, "company": record.company, "state": record.state ?? "",
             "type": record.companyType.rawValue, "isActive": record.isActive,
             "isDeactivating": record.deactivation != nil,
-            "version": "\(entry.version)", "updated": request.site.timeModel(record.updatedAt),
+            "version": "\(entry.version)", "updated": request.site.timeDisplay(record.updatedAt),
             "canManage": request.may(.manageOCNs, .common), "canList": request.may(.listHoldings, .init(ocn: ocn)),
             "rarePages": request.caller?.carrier == ocn ? Navigation.rarePages(for: request) : [],
-            "types": Choices.model(CompanyType.self, chosen: edit["companyType"]),
-            "formCompany": edit["company"], "formState": edit["state"], "edit": edit.model,
+            "types": Choices.display(CompanyType.self, chosen: edit["companyType"]),
+            "formCompany": edit["company"], "formState": edit["state"], "edit": edit.display,
             "formListedAs": edit["listedAs"], "listedAs": record.listedAs.joined(separator: ", "),
-            "blocks": blocks.items.map { block -> Model in
+            "blocks": blocks.items.map { block -> Display in
                 BlockPages.link(block.record.prefix)
             },
-            "routingNumber": routing["routingNumber"], "routing": routing["routing"], "routingEdit": routing.model,
+            "routingNumber": routing["routingNumber"], "routing": routing["routing"], "routingEdit": routing.display,
             "canRoute": request.may(.setRouting, .init(ocn: ocn)),
             "hasBlocks": !blocks.items.isEmpty, "hasMoreBlocks": blocks.next != nil,
         ]
-        model["canEdit"] = request.may(.manageOCNs, .init(ocn: ocn))
-        model["isOfNoMember"] =
+        display["canEdit"] = request.may(.manageOCNs, .init(ocn: ocn))
+        display["isOfNoMember"] =
             request.may(.setRouting, .init(ocn: ocn))
             && request.records.knownCharter.map { $0.company(of: ocn) == nil } == true
-        model["mergerNews"] = await MergerNews.all(of: ocn, request)
+        display["mergerNews"] = await MergerNews.all(of: ocn, request)
         let signing = certificates.list(of: ocn)
-        model["hasCertificates"] = !signing.isEmpty
-        model["certificates"] = signing.map { CertificateModel.make($0.record, request.site) }
-        model["canSign"] = request.may(.manageCertificates, .init(ocn: ocn))
+        display["hasCertificates"] = !signing.isEmpty
+        display["certificates"] = signing.map { CertificateDisplay.make($0.record, request.site) }
+        display["canSign"] = request.may(.manageCertificates, .init(ocn: ocn))
         if request.may(.manageIdentityProvider, .init(ocn: ocn)) {
-            model["provider"] = IdentityProviderModel.make(identityProviders, ocn, request)
+            display["provider"] = IdentityProviderDisplay.make(identityProviders, ocn, request)
         }
         if record.showsContacts(to: request.caller) {
-            model["desk"] = CarrierContactsForm.model(record, request)
+            display["desk"] = CarrierContactsForm.display(record, request)
         }
         if let caller = request.caller, request.may(.readHistory, .init(ocn: ocn)),
             let history = try? await request.site.log.history(of: .carrier(ocn), caller: caller)
         {
-            model["history"] = HistoryModel.make(history, request.site, limit: 12)
-            model["chain"] = HistoryModel.chain(history)
+            display["history"] = HistoryDisplay.make(history, request.site, limit: 12)
+            display["chain"] = HistoryDisplay.chain(history)
         }
-        return request.page("ocn", title: record.company, model, problem: problem)
+        return request.page("ocn", title: record.company, display, problem: problem)
     }
 
     /// Changes a record that belongs to the carrier, and returns to the carrier's page.
@@ -184,7 +184,7 @@ struct OCNPages: Sendable {
     }
 
     /// Replaces the carrier's routing.
-    private func route(_ request: PageRequest) async throws -> Response {
+    private func setRouting(_ request: PageRequest) async throws -> Response {
         let ocn = try ocn(request)
         return try await request.failing(on: show) {
             let start = ContinuousClock.now

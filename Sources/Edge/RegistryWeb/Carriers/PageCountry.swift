@@ -65,7 +65,7 @@ final class PageCountry: Sendable {
     }
 
     /// The values that templates have under `local`.
-    func model(porting: PortingPolicy, chosen: String?) -> Model {
+    func display(porting: PortingPolicy, chosen: String?) -> Display {
         let plan = plan
         let porting = porting.following(plan, for: number)
         let days = { (count: Int) in (1...5).contains(count) ? Self.counts[count - 1] : "\(count)" }
@@ -78,8 +78,8 @@ final class PageCountry: Sendable {
             "hasCOCodes": plan.has(.coCodes), "hasFCCRules": plan.has(.fccRules), "hasPool": plan.hasOpenPool,
             "hasSeveral": hasSeveral, "homeHasPlaces": home.has(.places), "hasMask": home.has(.fixedNotation),
             "reading": reading?.warning ?? "",
-            "countries": Choices.model(countries, chosen: plan.country),
-            "filter": Choices.model([("", "All countries")] + countries, chosen: chosen),
+            "countries": Choices.display(countries, chosen: plan.country),
+            "filter": Choices.display([("", "All countries")] + countries, chosen: chosen),
             "responsePeriod": period(porting.responseDays), "otherPeriod": period(porting.otherDays),
             "simpleDays": days(porting.simpleDays), "simplePeriod": period(porting.simpleDays),
         ]

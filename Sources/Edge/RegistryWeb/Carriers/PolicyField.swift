@@ -28,43 +28,43 @@ struct PolicyField {
         return value == original ? nil : value
     }
 
-    /// The field's model. `value` is the setting's current value.
-    func model(value: String) -> Model {
+    /// The field's display. `value` is the setting's current value.
+    func display(value: String) -> Display {
         let entered = change ?? value
-        var model: Model = [
+        var display: Display = [
             "name": setting.name, "label": setting.label, "summary": setting.summary, "was": value,
             "entered": entered == PolicySetting.unset ? "" : entered,
             "shown": setting.words(value), "default": setting.words(setting.defaultValue),
         ]
         if let original, original != value {
-            model["conflict"] = ["old": setting.words(original), "isEdited": change != nil] as Model
+            display["conflict"] = ["old": setting.words(original), "isEdited": change != nil] as Display
         }
-        func options(_ options: [PolicySetting.Option]) -> Model {
+        func options(_ options: [PolicySetting.Option]) -> Display {
             let chosen = entered.items
-            let models = options.map { option -> Model in
+            let displays = options.map { option -> Display in
                 [
                     "value": option.value, "text": option.label.capitalizedFirst,
                     "isChosen": chosen.contains(option.value),
                 ]
             }
-            return ["options": models]
+            return ["options": displays]
         }
-        func bounds(_ range: ClosedRange<Int>, _ unit: String, isOptional: Bool) -> Model {
+        func bounds(_ range: ClosedRange<Int>, _ unit: String, isOptional: Bool) -> Display {
             [
                 "min": "\(range.lowerBound)", "max": "\(range.upperBound)", "unit": unit,
                 "isOptional": isOptional,
             ]
         }
         switch setting.kind {
-        case .flag: model["asSwitch"] = ["isOn": entered == "true"] as Model
-        case .number(let range, let unit): model["asNumber"] = bounds(range, unit, isOptional: false)
-        case .limit(let range, let unit): model["asNumber"] = bounds(range, unit, isOptional: true)
-        case .choice(let all): model["asMenu"] = options(all)
-        case .set(let all): model["asCheckboxes"] = options(all.map { ($0.value, PageCountry.terms($0.label)) })
-        case .dates: model["asDates"] = true
-        case .country: model["asMenu"] = options(PageCountry.current.policy.plans.map { ($0.country, $0.title) })
+        case .flag: display["asSwitch"] = ["isOn": entered == "true"] as Display
+        case .number(let range, let unit): display["asNumber"] = bounds(range, unit, isOptional: false)
+        case .limit(let range, let unit): display["asNumber"] = bounds(range, unit, isOptional: true)
+        case .choice(let all): display["asMenu"] = options(all)
+        case .set(let all): display["asCheckboxes"] = options(all.map { ($0.value, PageCountry.terms($0.label)) })
+        case .dates: display["asDates"] = true
+        case .country: display["asMenu"] = options(PageCountry.current.policy.plans.map { ($0.country, $0.title) })
         }
-        return model
+        return display
     }
 }
 

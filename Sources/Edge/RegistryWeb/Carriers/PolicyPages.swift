@@ -8,33 +8,33 @@ struct PolicyPages: Sendable {
     /// Evaluates a change without making it.
     let dryRun: Policies
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/policy", .operation(.showCluster)) { try await show($0) },
-            PageRoute(.post, "/policy/review", .operation(.managePolicy), failingOn: show, handle: review),
-            PageRoute(.post, "/policy", .operation(.managePolicy), failingOn: show, handle: save),
+            PageHandler(.get, "/policy", .operation(.showCluster)) { try await show($0) },
+            PageHandler(.post, "/policy/review", .operation(.managePolicy), failingOn: show, handle: review),
+            PageHandler(.post, "/policy", .operation(.managePolicy), failingOn: show, handle: save),
         ]
     }
 
     private func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let caller = try request.person()
         let report = try await policies.show(to: caller)
-        var model: Model = [
+        var display: Display = [
             "version": "\(report.version)",
             "canManage": request.may(.managePolicy, .common),
-            "sections": PolicySetting.sections.map { section -> Model in
+            "sections": PolicySetting.sections.map { section -> Display in
                 ["heading": section.title, "settings": section.settings.map { row($0, report, request) }]
             },
         ]
         if report.record != nil, let history = try? await policies.history(caller: caller) {
-            model["history"] = HistoryModel.make(history, request.site, limit: 12)
-            model["chain"] = HistoryModel.chain(history)
+            display["history"] = HistoryDisplay.make(history, request.site, limit: 12)
+            display["chain"] = HistoryDisplay.chain(history)
         }
-        return request.page("policy", title: "Policy", model, problem: problem)
+        return request.page("policy", title: "Policy", display, problem: problem)
     }
 
-    private func row(_ setting: PolicySetting, _ report: PolicyReport, _ request: PageRequest) -> Model {
-        PolicyField(setting: setting, form: request.form).model(value: setting.value(in: report.policy))
+    private func row(_ setting: PolicySetting, _ report: PolicyReport, _ request: PageRequest) -> Display {
+        PolicyField(setting: setting, form: request.form).display(value: setting.value(in: report.policy))
     }
 
     /// Returns the settings that the user changed.
@@ -50,7 +50,7 @@ struct PolicyPages: Sendable {
         let changes = changes(request)
         let before = try await policies.show(to: try request.person())
         let after = try await dryRun.set(changes, request.command())
-        let rows = PolicySetting.all.filter { changes[$0.name] != nil }.map { setting -> Model in
+        let rows = PolicySetting.all.filter { changes[$0.name] != nil }.map { setting -> Display in
             let (old, new) = (setting.value(in: before.policy), setting.value(in: after.policy))
             return [
                 "name": setting.name, "label": setting.label, "value": new, "was": old,

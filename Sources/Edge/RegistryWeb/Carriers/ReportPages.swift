@@ -12,8 +12,8 @@ struct ReportPages: Sendable {
     /// A report's rows and the cursor of the next page.
     private typealias Report = Page<UtilizationRow, String>
 
-    var routes: [PageRoute] {
-        [PageRoute(.get, "/reports", .operation(.listHoldings), handle: show)]
+    var handlers: [PageHandler] {
+        [PageHandler(.get, "/reports", .operation(.listHoldings), handle: show)]
     }
 
     private func show(_ request: PageRequest) async throws -> Response {
@@ -47,21 +47,21 @@ struct ReportPages: Sendable {
         }
         writer.endArray()
         let exhaust = Self.exhaust(rows, grouping, request.site)
-        var model: Model = [
+        var display: Display = [
             "hasExhaust": exhaust != nil, "exhaustChart": exhaust ?? "",
             "chart": String(buffer: writer.buffer), "hasSeveral": rows.count > 1,
             "isByArea": grouping == .areaCode, "isByOCN": grouping == .ocn, "isByBlock": grouping == .block,
-            "isEmpty": rows.isEmpty, "asOf": request.site.timeModel(page.asOf), "ocn": query["ocn"] ?? "",
+            "isEmpty": rows.isEmpty, "asOf": request.site.timeDisplay(page.asOf), "ocn": query["ocn"] ?? "",
             "isAdministrator": request.caller?.role.isForAllCarriers ?? false,
             "by": grouping.rawValue, "areaCode": query["areaCode"] ?? "",
             "filters": query.query(without: ["by", "after"]),
             "lacksBlocks": rows.contains { $0.utilization.capacity == 0 },
-            "rows": rows.map { Self.model($0, grouping, request.site) },
+            "rows": rows.map { Self.display($0, grouping, request.site) },
         ]
         if let next = page.next {
-            model["more"] = "/reports?after=\(next.percentEncoded)&" + query.query(without: ["after"])
+            display["more"] = "/reports?after=\(next.percentEncoded)&" + query.query(without: ["after"])
         }
-        return request.page("reports", title: "Reports", model)
+        return request.page("reports", title: "Reports", display)
     }
 
     /// Streams all rows of the report.
@@ -141,7 +141,7 @@ struct ReportPages: Sendable {
         return use.capacity + use.assigned + use.reserved + use.aging + use.administrative + use.intermediate > 0
     }
 
-    private static func model(_ row: UtilizationRow, _ grouping: ReportGrouping, _ site: Site) -> Model {
+    private static func display(_ row: UtilizationRow, _ grouping: ReportGrouping, _ site: Site) -> Display {
         let use = row.utilization
         let link =
             switch grouping {

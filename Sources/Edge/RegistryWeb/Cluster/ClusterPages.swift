@@ -13,10 +13,10 @@ struct ClusterPages: Sendable {
     let nodes: Nodes
     let forks: Forks
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/cluster", .operation(.showCluster), handle: show),
-            PageRoute(.get, "/cluster/events", .operation(.showCluster), handle: events),
+            PageHandler(.get, "/cluster", .operation(.showCluster), handle: show),
+            PageHandler(.get, "/cluster/events", .operation(.showCluster), handle: events),
         ]
     }
 
@@ -69,7 +69,7 @@ struct ClusterPages: Sendable {
                 "up": "\(up)", "standing": "\(status.standing)", "round": "\(status.round)", "epoch": "\(status.epoch)",
                 "settled": ProgressText.grouped(Int(status.settledThrough)), "unsettled": "\(status.unsettled)",
                 "requests": "\(status.requests)",
-                "members": members.map { member -> Model in
+                "members": members.map { member -> Display in
                     [
                         "id": "\(member.id.rawValue)", "api": member.api, "isSelf": member.isSelf,
                         "class": member.isReachable ? "ok" : "bad",
@@ -81,8 +81,8 @@ struct ClusterPages: Sendable {
                         "isClockOff": status.clocks[member.id]?.isOff == true,
                     ]
                 },
-                "problems": problems(request).map { text -> Model in ["text": text] },
-                "changes": request.site.latestModels(await changes.pulse(limit: 10)),
+                "problems": problems(request).map { text -> Display in ["text": text] },
+                "changes": request.site.latestDisplays(await changes.pulse(limit: 10)),
                 "work": await work(now: request.records.now),
             ]
         )
@@ -103,8 +103,8 @@ struct ClusterPages: Sendable {
         return quarantined + clones + (count > 0 ? [forked] : [])
     }
 
-    private func work(now: Timestamp) async -> [Model] {
-        await nodes.backgroundWork().map { report -> Model in
+    private func work(now: Timestamp) async -> [Display] {
+        await nodes.backgroundWork().map { report -> Display in
             let isOverdue = report.waitingSeconds(at: now) > WorkReport.overdueSeconds
             let status = report.givenUp > 0 ? "Gave up" : isOverdue ? "Overdue" : report.problem.map { _ in "Retrying" }
             let more = report.backlog == WorkReport.backlogLimit ? " or more" : ""

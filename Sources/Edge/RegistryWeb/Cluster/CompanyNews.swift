@@ -26,25 +26,25 @@ struct CompanyNews: Sendable {
     }
 
     /// The proposals that wait for the answer of the caller's company, or `nil` if there are none.
-    func votes(_ caller: Caller, _ request: PageRequest, limit: Int) -> Model? {
+    func votes(_ caller: Caller, _ request: PageRequest, limit: Int) -> Display? {
         let waiting = request.records.proposals(awaiting: caller)
         guard !waiting.isEmpty else { return nil }
         return [
             "figure": "\(waiting.count)",
-            "proposals": waiting.prefix(limit).map { proposal -> Model in
+            "proposals": waiting.prefix(limit).map { proposal -> Display in
                 [
                     "id": proposal.id, "summary": proposal.request.summary, "company": proposal.company,
-                    "author": HistoryModel.name(ofActor: proposal.author),
-                    "expires": request.site.timeModel(proposal.expiresAt),
+                    "author": HistoryDisplay.name(ofActor: proposal.author),
+                    "expires": request.site.timeDisplay(proposal.expiresAt),
                 ]
             },
         ]
     }
 
     /// The companies whose administrators have recently changed the caller's records, latest first.
-    func interventions(_ caller: Caller, _ request: PageRequest) async throws -> Model {
+    func interventions(_ caller: Caller, _ request: PageRequest) async throws -> Display {
         guard let company = request.records.knownCharter?.company(of: caller) else {
-            return ["intervening": [Model](), "isPartlyChecked": false]
+            return ["intervening": [Display](), "isPartlyChecked": false]
         }
         let start = request.now.adding(days: -Self.days)
         let found = try await searches.value(
@@ -53,8 +53,10 @@ struct CompanyNews: Sendable {
         ) {
             await request.site.log.interventions(since: start, for: caller)
         }
-        let companies = found.latest.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map { company, time -> Model in
-            ["company": company, "latest": request.site.timeModel(time)]
+        let companies = found.latest.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map {
+            company,
+            time -> Display in
+            ["company": company, "latest": request.site.timeDisplay(time)]
         }
         return ["intervening": companies, "isPartlyChecked": found.isPartial, "href": ActivityPages.administration]
     }

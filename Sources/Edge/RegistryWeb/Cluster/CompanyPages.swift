@@ -11,13 +11,13 @@ struct CompanyPages: Sendable {
 
     private static let closedLimit = 20
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/companies", .operation(.showCluster)) { try show($0) },
-            PageRoute(.post, "/proposals/{id}/approve", .operation(.changeMembership)) {
+            PageHandler(.get, "/companies", .operation(.showCluster)) { try show($0) },
+            PageHandler(.post, "/proposals/{id}/approve", .operation(.changeMembership)) {
                 try await answer($0, approves: true)
             },
-            PageRoute(.post, "/proposals/{id}/reject", .operation(.changeMembership)) {
+            PageHandler(.post, "/proposals/{id}/reject", .operation(.changeMembership)) {
                 try await answer($0, approves: false)
             },
         ]
@@ -36,47 +36,47 @@ struct CompanyPages: Sendable {
         let all = mayAnswer ? try proposals.list(for: caller).map(\.record) : []
         let isPending = { (proposal: Proposal) in [.open, .approved].contains(proposal.state(at: request.now)) }
         let (pending, closed) = (all.filter(isPending), all.filter { !isPending($0) }.prefix(Self.closedLimit))
-        let model: Model = [
+        let display: Display = [
             "isShared": charter != nil, "mayAnswer": mayAnswer,
             "majority": charter.flatMap { $0.majority > 1 ? "\($0.majority) of the \($0.companies.count)" : nil } ?? "",
-            "pending": pending.map { self.model($0, own: own, request) },
-            "closed": closed.map { self.model($0, own: own, request) }, "hasClosed": !closed.isEmpty,
-            "companies": try companies.list(for: caller).map { overview -> Model in
+            "pending": pending.map { self.display($0, own: own, request) },
+            "closed": closed.map { self.display($0, own: own, request) }, "hasClosed": !closed.isEmpty,
+            "companies": try companies.list(for: caller).map { overview -> Display in
                 [
                     "name": overview.company.name, "isOwn": overview.company.name == own,
                     "privateData": overview.sealing.text,
-                    "carriers": overview.company.carriers.map { ["text": site.carrier($0)] as Model },
-                    "nodes": overview.nodes.map { member -> Model in
+                    "carriers": overview.company.carriers.map { ["text": site.carrier($0)] as Display },
+                    "nodes": overview.nodes.map { member -> Display in
                         [
                             "text": "Node \(member.node.rawValue)\(member.isVoter ? "" : " (joining)")",
                             "api": member.api,
                         ]
                     },
                     "administrators": (overview.administrators ?? []).map {
-                        ["text": HistoryModel.name(ofActor: $0)] as Model
+                        ["text": HistoryDisplay.name(ofActor: $0)] as Display
                     },
                 ]
             },
         ]
-        return request.page("companies", title: "Member companies", model, problem: problem)
+        return request.page("companies", title: "Member companies", display, problem: problem)
     }
 
-    private func model(_ proposal: Proposal, own: String?, _ request: PageRequest) -> Model {
+    private func display(_ proposal: Proposal, own: String?, _ request: PageRequest) -> Display {
         let state = proposal.state(at: request.now)
         let answers = [("Approved", proposal.approvals), ("Rejected", proposal.rejections)].filter { !$1.isEmpty }
         return [
             "id": proposal.id, "summary": proposal.request.summary, "company": proposal.company,
-            "author": HistoryModel.name(ofActor: proposal.author), "state": Self.words(state),
+            "author": HistoryDisplay.name(ofActor: proposal.author), "state": Self.words(state),
             "class": state == .done ? "tag-ok" : state == .failed ? "tag-bad" : "", "failure": proposal.failure ?? "",
             "progress": request.records.news(of: proposal) ?? "",
             "answers": answers.map { "\($0) by \($1.joined(separator: ", "))." }.joined(separator: " "),
-            "created": request.site.timeModel(proposal.createdAt),
-            "expires": request.site.timeModel(proposal.expiresAt),
+            "created": request.site.timeDisplay(proposal.createdAt),
+            "expires": request.site.timeDisplay(proposal.expiresAt),
             "isOpen": state == .open, "isOwn": proposal.company == own,
             "mayApprove": own.map { !proposal.approvals.contains($0) } ?? false,
             "mayReject": own.map { !proposal.rejections.contains($0) } ?? false,
             "hasPreview": !proposal.request.preview.isEmpty,
-            "preview": proposal.request.preview.map { difference -> Model in
+            "preview": proposal.request.preview.map { difference -> Display in
                 [
                     "label": (try? PolicySetting.named(difference.field))?.label ?? FieldWords.label(difference.field),
                     "old": difference.old ?? "", "new": difference.new?.replacing(/,\s*/, with: ", ") ?? "none",

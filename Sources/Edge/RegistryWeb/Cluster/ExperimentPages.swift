@@ -14,12 +14,12 @@ struct ExperimentPages: Sendable {
     let numbers: Numbers
     let freeNumbers: FreeNumbers
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/experiment", .operation(.manageBlocks)) { request in try await show(request) },
-            PageRoute(.post, "/experiment/race", .operation(.manageBlocks), handle: race),
-            PageRoute(.post, "/experiment/cut", .operation(.manageBlocks), handle: cut),
-            PageRoute(.get, "/experiment/state", .operation(.manageBlocks), handle: state),
+            PageHandler(.get, "/experiment", .operation(.manageBlocks)) { request in try await show(request) },
+            PageHandler(.post, "/experiment/race", .operation(.manageBlocks), handle: race),
+            PageHandler(.post, "/experiment/cut", .operation(.manageBlocks), handle: cut),
+            PageHandler(.get, "/experiment/state", .operation(.manageBlocks), handle: state),
         ]
     }
 
@@ -136,42 +136,42 @@ struct ExperimentPages: Sendable {
             RaceTrace.Runner(company: request.site.company(attempt.ocn), node: attempt.node, outcome: attempt.outcome)
         }
         let verdict = trace.verdict(on: runners, size: nodes.count)
-        var model = formModel(request, nodes: nodes)
-        model["nodes"] = nodes.map { node -> Model in
+        var display = formDisplay(request, nodes: nodes)
+        display["nodes"] = nodes.map { node -> Display in
             [
                 "id": "\(node.id)", "isCut": node.isCut, "answers": node.answers, "copy": node.copy,
                 "class": !node.answers ? "bad" : node.isCut ? "warn" : "ok",
                 "text": !node.answers ? "unreachable" : node.isCut ? "disconnected" : "connected",
             ]
         }
-        model["runners"] = attempts.map { attempt -> Model in
+        display["runners"] = attempts.map { attempt -> Display in
             [
                 "company": request.site.carrier(attempt.ocn), "node": "n\(attempt.node)", "text": attempt.text,
                 "isWinner": attempt.outcome == .won, "time": "\((attempt.milliseconds * 10).rounded() / 10)",
             ]
         }
-        model["hasRunners"] = !attempts.isEmpty
-        model["verdict"] = verdict[0]
-        model["reasons"] = verdict.dropFirst().joined(separator: " ")
+        display["hasRunners"] = !attempts.isEmpty
+        display["verdict"] = verdict[0]
+        display["reasons"] = verdict.dropFirst().joined(separator: " ")
         let lanes = nodes.map { node -> (node: UInt16, caption: String) in
             let names = runners.filter { $0.node == node.id }.map {
                 String($0.company.prefix { $0 != " " && $0 != "," })
             }
             return (node.id, names.isEmpty ? "" : "for " + names.joined(separator: ", "))
         }
-        if let diagram = RaceDiagram.model(trace, lanes: lanes) { model["diagram"] = diagram }
+        if let diagram = RaceDiagram.display(trace, lanes: lanes) { display["diagram"] = diagram }
         if let number {
-            model["number"] = request.site.numberModel(number)
-            model["raced"] = number.description
-            model["importer"] = request.demo?.cast.map { DemoModel.persona($0.losing) }
-            model["haveAllLearned"] =
+            display["number"] = request.site.numberDisplay(number)
+            display["raced"] = number.description
+            display["importer"] = request.demo?.cast.map { DemoDisplay.persona($0.losing) }
+            display["haveAllLearned"] =
                 attempts.isEmpty && nodes.allSatisfy { $0.knowsHolder && !$0.isAbsent && $0.copy == nodes[0].copy }
         }
-        return request.page("experiment", title: "Experiment", model, problem: problem)
+        return request.page("experiment", title: "Experiment", display, problem: problem)
     }
 
     /// The form's menus. By default, the first two carriers ask the first two nodes that are running.
-    private func formModel(_ request: PageRequest, nodes: [NodeView]) -> Model {
+    private func formDisplay(_ request: PageRequest, nodes: [NodeView]) -> Display {
         let active = request.records.tables.ocns.map(\.record).filter(\.isActive).map(\.ocn)
         let cast = request.site.configuration.demo?.cast
         let favorites = cast.map { [$0.losing, $0.gaining].compactMap(\.ocn) } ?? Self.favorites
@@ -180,10 +180,10 @@ struct ExperimentPages: Sendable {
         let all = nodes.map { (value: "\($0.id)", text: "n\($0.id)") }
         let running = nodes.filter(\.answers).map { "\($0.id)" }
         return [
-            "ones": Choices.model(carriers, chosen: request.form["one"] ?? carriers.first?.value),
-            "twos": Choices.model(carriers, chosen: request.form["two"] ?? carriers.dropFirst().first?.value),
-            "nodesOne": Choices.model(all, chosen: request.form["nodeOne"] ?? running.first),
-            "nodesTwo": Choices.model(all, chosen: request.form["nodeTwo"] ?? running.dropFirst().first),
+            "ones": Choices.display(carriers, chosen: request.form["one"] ?? carriers.first?.value),
+            "twos": Choices.display(carriers, chosen: request.form["two"] ?? carriers.dropFirst().first?.value),
+            "nodesOne": Choices.display(all, chosen: request.form["nodeOne"] ?? running.first),
+            "nodesTwo": Choices.display(all, chosen: request.form["nodeTwo"] ?? running.dropFirst().first),
         ]
     }
 

@@ -8,12 +8,12 @@ enum RaceDiagram {
     private static let step = 25
 
     /// Returns `nil` if there are no messages. Each lane is a node with a caption.
-    static func model(_ trace: RaceTrace, lanes: [(node: UInt16, caption: String)]) -> Model? {
+    static func display(_ trace: RaceTrace, lanes: [(node: UInt16, caption: String)]) -> Display? {
         guard let start = trace.messages.first?.microseconds, !lanes.isEmpty else { return nil }
         let gap = 100 / Double(lanes.count)
         func x(_ node: UInt16) -> Double { (Double(lanes.firstIndex { $0.node == node } ?? 0) + 0.5) * gap }
         func percent(_ x: Double) -> String { "\((x * 10).rounded() / 10)%" }
-        let rows = trace.messages.prefix(listed).enumerated().map { index, message -> Model in
+        let rows = trace.messages.prefix(listed).enumerated().map { index, message -> Display in
             let (from, to) = (x(message.from), x(message.to))
             let way = to > from ? gap : -gap
             let hundredths = (message.microseconds - start) / 10
@@ -25,7 +25,7 @@ enum RaceDiagram {
             ]
         }
         return [
-            "lanes": lanes.map { ["id": "\($0.node)", "caption": $0.caption, "x": percent(x($0.node))] as Model },
+            "lanes": lanes.map { ["id": "\($0.node)", "caption": $0.caption, "x": percent(x($0.node))] as Display },
             "arrows": Array(rows.prefix(drawn)), "rows": rows, "isCutOff": rows.count > drawn,
             "height": "\(top + step * min(rows.count, drawn) - 8)",
         ]

@@ -6,7 +6,7 @@ import RegistryHTTP
 import Replication
 
 /// The words of the demo's bar, checklist and login buttons.
-struct DemoModel {
+struct DemoDisplay {
     let story: DemoStory
     let request: PageRequest
 
@@ -19,16 +19,16 @@ struct DemoModel {
 
     // MARK: - Personas
 
-    static func persona(_ persona: DemoConfiguration.Persona) -> Model {
+    static func persona(_ persona: DemoConfiguration.Persona) -> Display {
         ["name": persona.name, "label": persona.label, "summary": summary(of: persona.role)]
     }
 
     /// The checklist's own roles are always in sight, and the others are in a menu.
-    private func personas(inMenu: Bool) -> [Model] {
+    private func personas(inMenu: Bool) -> [Display] {
         story.demo.personas.filter { [.customer, .ocnManager, .auditor].contains($0.role) == inMenu }.map { persona in
-            var model = Self.persona(persona)
-            model["isCurrent"] = request.isLoggedIn(as: story.login(of: persona))
-            return model
+            var display = Self.persona(persona)
+            display["isCurrent"] = request.isLoggedIn(as: story.login(of: persona))
+            return display
         }
     }
 
@@ -45,8 +45,8 @@ struct DemoModel {
 
     // MARK: - The checklist
 
-    var checklist: Model {
-        let steps = DemoStory.Step.allCases.map { step -> Model in
+    var checklist: Display {
+        let steps = DemoStory.Step.allCases.map { step -> Display in
             let obstacle = story.obstacle(to: step)
             let isDone = story.isDone(step)
             // The last two steps don't depend on the others.
@@ -100,19 +100,19 @@ struct DemoModel {
 
     // MARK: - The bar
 
-    var bar: Model {
-        var model: Model = [
+    var bar: Display {
+        var display: Display = [
             "personas": personas(inMenu: false), "others": personas(inMenu: true),
             "page": request.http.method == .get ? request.ownAddress : "/", "token": request.formToken,
             // A number's page is worth comparing between roles. Most other pages belong to one role.
             "next": path.wholeMatch(of: /\/numbers\/\+[0-9]+/) == nil ? "" : path,
         ]
         // The first page has the whole checklist.
-        if path != "/", !story.progress.isClosed, let guide { model["guide"] = guide }
-        return model
+        if path != "/", !story.progress.isClosed, let guide { display["guide"] = guide }
+        return display
     }
 
-    private var guide: Model? {
+    private var guide: Display? {
         guard request.records.status.isQuorumReachable else {
             return [
                 "title": "No majority", "step": DemoStory.Step.node.rawValue,
@@ -160,7 +160,7 @@ struct DemoModel {
     }
 
     /// Returns `nil` once there is nothing left to say.
-    private var ending: Model? {
+    private var ending: Display? {
         guard story.demo.cast != nil else {
             return ["title": "No sample data", "text": "To port a number, start a new demo with --fresh."]
         }

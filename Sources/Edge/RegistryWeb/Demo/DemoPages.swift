@@ -4,7 +4,7 @@ import Numbering
 import Registry
 import RegistryHTTP
 
-/// `/demo/...`: one-click logins, and the checklist's own pages. A real node has none of these routes.
+/// `/demo/...`: one-click logins, and the checklist's own pages. A real node has none of these pages.
 struct DemoPages: Sendable {
     let sessions: Sessions
     let accounts: Accounts
@@ -13,15 +13,15 @@ struct DemoPages: Sendable {
     /// How many numbers a visitor can choose from.
     private static let choices = 6
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            route(.post, "/demo/login") { request, story in
+            handler(.post, "/demo/login") { request, story in
                 guard let persona = story.demo.personas.first(where: { $0.name == request.form["persona"] }) else {
                     throw Explanation.notFound
                 }
                 return try await logIn(persona, story.login(of: persona), request, target: request.form["next"])
             },
-            route(.post, "/demo/step") { request, story in
+            handler(.post, "/demo/step") { request, story in
                 guard let step = request.form["step"].flatMap({ DemoStory.Step(rawValue: $0) }) else {
                     throw Explanation.notFound
                 }
@@ -29,24 +29,24 @@ struct DemoPages: Sendable {
                 guard let persona = story.persona(for: step) else { return request.redirect(target) }
                 return try await logIn(persona, story.login(of: persona), request, target: target)
             },
-            route(.post, "/demo/restart") { request, _ in
+            handler(.post, "/demo/restart") { request, _ in
                 var response = request.redirect("/demo/number")
                 request.save(DemoProgress(), in: &response)
                 return response
             },
-            route(.post, "/demo/close") { request, _ in request.redirect(request.form["next"] ?? "/") },
-            route(.get, "/demo/number") { request, story in try await offerNumbers(request, story) },
-            route(.post, "/demo/number", signUp),
-            route(.get, "/demo/route", showRoute),
+            handler(.post, "/demo/close") { request, _ in request.redirect(request.form["next"] ?? "/") },
+            handler(.get, "/demo/number") { request, story in try await offerNumbers(request, story) },
+            handler(.post, "/demo/number", signUp),
+            handler(.get, "/demo/route", showRoute),
         ]
     }
 
-    private func route(
+    private func handler(
         _ method: HTTPRequest.Method,
         _ path: String,
         _ handle: @escaping @Sendable (PageRequest, DemoStory) async throws -> Response
-    ) -> PageRoute {
-        PageRoute(method, path, .anybody) { request in
+    ) -> PageHandler {
+        PageHandler(method, path, .anybody) { request in
             guard let story = await DemoStory(request) else {
                 throw Explanation(
                     .forbidden,
@@ -94,8 +94,8 @@ struct DemoPages: Sendable {
         // Only its holder finds a block's numbers.
         let holder = Caller(role: .carrier, ocn: cast.registrar, actor: "demo checklist")
         let free = try await freeNumbers.find(query, caller: holder).items
-        let model: Model = ["carrier": cast.losing.label, "numbers": free.map(request.site.numberModel)]
-        return request.page("demo-number", title: "Pick a number", model, problem: problem)
+        let display: Display = ["carrier": cast.losing.label, "numbers": free.map(request.site.numberDisplay)]
+        return request.page("demo-number", title: "Pick a number", display, problem: problem)
     }
 
     /// Goes through the ordinary signup, with the code from the outbox and the subscriber persona's password.
@@ -129,7 +129,7 @@ struct DemoPages: Sendable {
         guard let cast = story.demo.cast, let record = story.record else { return request.redirect("/") }
         let number = record.number
         let forms = story.plan?.routingForms ?? []
-        func side(_ ocn: OCN?, _ lrn: TelephoneNumber?) -> Model {
+        func side(_ ocn: OCN?, _ lrn: TelephoneNumber?) -> Display {
             let text = lrn.map { lrn in
                 RoutingPrefix(lrn, forms: forms).map { "Routing prefix \($0.text)" } ?? "LRN \(lrn)"
             }
@@ -138,12 +138,12 @@ struct DemoPages: Sendable {
         }
         let route = request.site.routes.route(of: record)
         let name = number.description.dropFirst().reversed().map { "\($0)." }.joined() + "e164.arpa"
-        let model: Model = [
-            "number": request.site.numberModel(number), "isPorted": story.isPorted, "usesPrefix": !forms.isEmpty,
+        let display: Display = [
+            "number": request.site.numberDisplay(number), "isPorted": story.isPorted, "usesPrefix": !forms.isEmpty,
             "before": side(cast.registrar, story.progress.firstLRN), "after": side(route.carrier, route.lrn),
             "dig": story.demo.dnsPort.map { "dig @127.0.0.1 -p \($0) +short NAPTR \(name)" } ?? "",
             "curl": "curl " + request.seen("/v1/numbers/\(number)/route"),
         ]
-        return request.page("demo-route", title: "Where calls go", model)
+        return request.page("demo-route", title: "Where calls go", display)
     }
 }

@@ -18,7 +18,7 @@ extension PageRequest {
             return name.hasPrefix("x-forwarded-") || ["forwarded", "via", "x-real-ip"].contains(name)
         }
         // A bare nginx `proxy_pass` adds none of those. It speaks HTTP/1.0 and asks to close the connection, which no
-        // browser does. The version itself doesn't reach a route.
+        // browser does. The version itself doesn't reach a handler.
         guard !isProxied, http.headers[.connection]?.lowercased() != "close" else { return nil }
         let loopback = /(localhost|127(\.[0-9]{1,3}){3}|\[::1\])(:[0-9]+)?/
         return http.head.authority?.wholeMatch(of: loopback) != nil ? demo : nil
@@ -38,7 +38,7 @@ extension PageRequest {
         if isPage, story.next == .node, !story.stopped.isEmpty { story.progress.seen.insert(.node) }
         if story.progress != before { save(story.progress, in: &response) }
         guard isPage else { return response }
-        let bar = site.templates.render("demo-bar", DemoModel(story: story, request: self).bar)
+        let bar = site.templates.render("demo-bar", DemoDisplay(story: story, request: self).bar)
         let styles =
             "<link rel=\"stylesheet\" href=\"\(site.assets.base)/demo.css\">\n<script src=\"\(site.assets.base)/demo.js\" defer></script>\n"
         response.body = response.body.map { page in

@@ -2,7 +2,7 @@ import Mustache
 import Numbering
 import Registry
 
-/// Converts records to template models.
+/// Converts records to template displays.
 extension Site {
     /// A carrier's name and OCN, such as `Telnyx LLC (073H)`.
     func carrier(_ ocn: OCN) -> String {
@@ -35,12 +35,12 @@ extension Site {
         route.routingPrefix?.text ?? route.lrn.map(configuration.national) ?? ""
     }
 
-    func carrierModel(_ ocn: OCN?) -> Model? {
+    func carrierDisplay(_ ocn: OCN?) -> Display? {
         guard let ocn else { return nil }
         return ["ocn": ocn.description, "company": records.tables.company(of: ocn) ?? "not in the table"]
     }
 
-    func numberModel(_ number: TelephoneNumber) -> Model {
+    func numberDisplay(_ number: TelephoneNumber) -> Display {
         [
             "e164": number.description,
             "national": configuration.national(number),
@@ -49,15 +49,15 @@ extension Site {
         ]
     }
 
-    func stateModel(_ state: NumberState, until: Timestamp? = nil) -> Model {
-        var model: Model = ["name": state.rawValue, "text": state.rawValue]
+    func stateDisplay(_ state: NumberState, until: Timestamp? = nil) -> Display {
+        var display: Display = ["name": state.rawValue, "text": state.rawValue]
         if let until, state == .aging || state == .reserved {
-            model["text"] = "\(state.rawValue) until \(TimeWords.date(until, pageZone))"
+            display["text"] = "\(state.rawValue) until \(TimeWords.date(until, pageZone))"
         }
-        return model
+        return display
     }
 
-    func timeModel(_ time: Timestamp) -> Model {
+    func timeDisplay(_ time: Timestamp) -> Display {
         let zone = pageZone
         return [
             "iso": time.description, "ago": TimeWords.distance(time, now: records.now),
@@ -67,54 +67,54 @@ extension Site {
     }
 
     /// The most recent changes, with the phone numbers masked.
-    func latestModels(_ pulse: Pulse) -> [Model] {
+    func latestDisplays(_ pulse: Pulse) -> [Display] {
         pulse.latest.map { decision in
             [
-                "number": decision.beginning + " ••••", "state": stateModel(decision.state),
-                "node": "n\(decision.node)", "time": timeModel(decision.time),
+                "number": decision.beginning + " ••••", "state": stateDisplay(decision.state),
+                "node": "n\(decision.node)", "time": timeDisplay(decision.time),
             ]
         }
     }
 
     /// A row of a list of numbers.
-    func rowModel(_ entry: Versioned<NumberRecord>, now: Timestamp, caller: Caller?) -> Model {
+    func rowDisplay(_ entry: Versioned<NumberRecord>, now: Timestamp, caller: Caller?) -> Display {
         let record = entry.record
-        var model: Model = [
-            "number": numberModel(record.number),
-            "state": stateModel(record.effectiveState(at: now), until: record.stateUntil),
+        var display: Display = [
+            "number": numberDisplay(record.number),
+            "state": stateDisplay(record.effectiveState(at: now), until: record.stateUntil),
             "cnam": record.deliveredCNAM(for: caller) ?? "",
             "type": record.type?.rawValue ?? "",
-            "updated": timeModel(record.updatedAt),
+            "updated": timeDisplay(record.updatedAt),
             "version": "\(entry.version)",
             // Always set `customer`. If `customer` were missing, Mustache would fall back to the `customer` value of
             // the page's filter.
             "customer": "",
         ]
         if NumberField.location.isVisible(to: caller, in: record) {
-            model["place"] = record.location?.orPlaceholder ?? ""
+            display["place"] = record.location?.orPlaceholder ?? ""
         }
-        if let carrier = carrierModel(record.ocn) { model["carrier"] = carrier }
-        model["reference"] = numbers.cell(of: .reference, entry, for: caller, now: now)
+        if let carrier = carrierDisplay(record.ocn) { display["carrier"] = carrier }
+        display["reference"] = numbers.cell(of: .reference, entry, for: caller, now: now)
         if let caller, let id = record.customer, NumberField.customer.isVisible(to: caller, in: record) {
             let name = customers.known(id, caller: caller)?.name ?? "\(id)"
-            model["customer"] = ["path": "/customers/\(id)", "name": name] as Model
+            display["customer"] = ["path": "/customers/\(id)", "name": name] as Display
         }
-        model["isPorting"] = record.showsPort(to: caller) && record.settled(at: now).port?.isOpen ?? false
-        return model
+        display["isPorting"] = record.showsPort(to: caller) && record.settled(at: now).port?.isOpen ?? false
+        return display
     }
 }
 
 /// A field's options, with the selected one marked.
 enum Choices {
-    static func model(_ values: [(value: String, text: String)], chosen: String?) -> [Model] {
+    static func display(_ values: [(value: String, text: String)], chosen: String?) -> [Display] {
         values.map { ["value": $0.value, "text": $0.text, "selected": $0.value == chosen] }
     }
 
-    static func model<Value: CaseIterable & RawRepresentable>(
+    static func display<Value: CaseIterable & RawRepresentable>(
         _ type: Value.Type,
         chosen: String?
-    ) -> [Model] where Value.RawValue == String {
-        model(Value.allCases.map { ($0.rawValue, $0.rawValue) }, chosen: chosen)
+    ) -> [Display] where Value.RawValue == String {
+        display(Value.allCases.map { ($0.rawValue, $0.rawValue) }, chosen: chosen)
     }
 }
 
@@ -124,16 +124,16 @@ struct Blank: MustacheCustomRenderable {
     /// It is stored, so that a template can tell this value from a missing one.
     let isNull = true
 
-    /// Replaces every empty string in the model, because Mustache treats an empty string as true.
-    static func replacing(_ model: Model) -> Model {
-        model.mapValues(replacing)
+    /// Replaces every empty string in the display, because Mustache treats an empty string as true.
+    static func replacing(_ display: Display) -> Display {
+        display.mapValues(replacing)
     }
 
     private static func replacing(_ value: Any) -> Any {
         switch value {
         case let text as String: text.isEmpty ? Blank() : text
-        case let model as Model: replacing(model)
-        case let models as [Model]: models.map { replacing($0) }
+        case let display as Display: replacing(display)
+        case let displays as [Display]: displays.map { replacing($0) }
         default: value
         }
     }

@@ -53,16 +53,16 @@ extension PageRequest {
     }
 
     /// The menu of the columns that have telephone numbers, and a checkbox for each column that has to be ignored.
-    func listColumns(of text: String? = nil, after problem: Explanation?) -> Model? {
+    func listColumns(of text: String? = nil, after problem: Explanation?) -> Display? {
         let (pairs, suffix) = (form.all(Self.columnField).filter { !$0.isEmpty }, "=" + ColumnMapping.ignore)
         let doubted = (problem?.doubtedColumns ?? []).map { $0.filter { !$0.isNewline } + suffix }
-        let boxes = (pairs.filter { $0.hasSuffix(suffix) } + doubted).map { value -> Model in
+        let boxes = (pairs.filter { $0.hasSuffix(suffix) } + doubted).map { value -> Display in
             ["value": value, "text": String(value.dropLast(suffix.count)), "isChosen": pairs.contains(value)]
         }
         let chosen = pairs.first { !$0.hasSuffix(suffix) }
         let isAsked = doubted.isEmpty && (problem?.field == "csv" || problem?.field == Self.columnField)
         let columns = chosen != nil || isAsked ? NumberGrid.columns(of: text ?? form.raw("csv") ?? "") : []
-        let choices = columns.map { column -> Model in
+        let choices = columns.map { column -> Display in
             // Browsers change line breaks in form values, and a mapping ignores them anyway.
             let value = column.name.filter { !$0.isNewline } + "=number"
             let text = (column.heading == nil ? "Column " : "") + column.description

@@ -150,8 +150,8 @@ package struct PageRequest: Sendable {
     ]
 
     /// The values of a rejected form by field name, so that templates can refill it, as in `typed.mail`.
-    var typed: Model {
-        Model(form.pairs.filter { !Self.secrets.contains($0.name) }.map { ($0.name, $0.value as Any) }) { first, _ in
+    var typed: Display {
+        Display(form.pairs.filter { !Self.secrets.contains($0.name) }.map { ($0.name, $0.value as Any) }) { first, _ in
             first
         }
     }
@@ -165,28 +165,28 @@ package struct PageRequest: Sendable {
 
     // MARK: - Responses
 
-    /// Renders a page. `model` supplies the values that the layout does not provide.
+    /// Renders a page. `display` supplies the values that the layout does not provide.
     func page(
         _ template: String,
         title: String,
-        _ model: Model = [:],
+        _ display: Display = [:],
         status: HTTPResponse.Status = .ok
     ) -> Response {
-        if let keptForm { return restoring(keptForm, on: template, title: title, model) }
-        return respond(html(template, title: title, model), status: status)
+        if let keptForm { return restoring(keptForm, on: template, title: title, display) }
+        return respond(html(template, title: title, display), status: status)
     }
 
     /// Renders a page with a form. If the form has failed, the page shows the error and has its status.
-    func page(_ template: String, title: String, _ model: Model, problem: Explanation?) -> Response {
-        var model = model
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return page(template, title: title, model, status: problem?.status ?? .ok)
+    func page(_ template: String, title: String, _ display: Display, problem: Explanation?) -> Response {
+        var display = display
+        if let problem { display["problem"] = AlertDisplay.make(problem) }
+        return page(template, title: title, display, status: problem?.status ?? .ok)
     }
 
-    func html(_ template: String, title: String, _ model: Model) -> String {
-        var model = model.merging(FrameModel.make(self, title: title)) { own, _ in own }
-        model["page"] = title
-        return site.templates.render(template, model, isAmerican: country.plan.has(.americanTerms))
+    func html(_ template: String, title: String, _ display: Display) -> String {
+        var display = display.merging(FrameDisplay.make(self, title: title)) { own, _ in own }
+        display["page"] = title
+        return site.templates.render(template, display, isAmerican: country.plan.has(.americanTerms))
     }
 
     func respond(_ text: String, status: HTTPResponse.Status) -> Response {
@@ -250,7 +250,7 @@ package struct PageRequest: Sendable {
             isLeftOut($0.name) && $0.name != FormToken.field && !$0.value.isEmpty
         }
         let advice = isRepeatable ? "" : "Check whether the change was saved before you fill in the form again."
-        var model: Model = [
+        var display: Display = [
             "title": explanation.title,
             "detail": explanation.detail,
             "advice": explanation.isUnknown ? advice : explanation.advice,
@@ -260,12 +260,12 @@ package struct PageRequest: Sendable {
             "isUnknown": explanation.isUnknown && isRepeatable, "isProposed": explanation.isProposed,
         ]
         if explanation.isUnknown, isRepeatable {
-            model["action"] = http.uri.path
-            model["fields"] = form.pairs.filter { !isLeftOut($0.name) }.map { pair -> Model in
+            display["action"] = http.uri.path
+            display["fields"] = form.pairs.filter { !isLeftOut($0.name) }.map { pair -> Display in
                 ["name": pair.name, "value": pair.value]
             }
         }
-        if let number = explanation.takenNumber { model["near"] = "/find?like=" + number.description.percentEncoded }
-        return page("error", title: explanation.title, model, status: explanation.status)
+        if let number = explanation.takenNumber { display["near"] = "/find?like=" + number.description.percentEncoded }
+        return page("error", title: explanation.title, display, status: explanation.status)
     }
 }

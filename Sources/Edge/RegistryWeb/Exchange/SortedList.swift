@@ -4,7 +4,7 @@ import Registry
 import RegistryHTTP
 
 /// A list with a total, sorting across all of its pages, and downloads. The `list-top`, `list-head` and
-/// `list-foot` partials show its model.
+/// `list-foot` partials show its display.
 ///
 /// Any column can sort a list that is in memory as a whole. A longer list is paged by cursor, in its index's order.
 struct SortedList<Item: Sendable>: Sendable {
@@ -40,17 +40,17 @@ struct SortedList<Item: Sendable>: Sendable {
         return columns.first { $0.key == key && !key.isEmpty }.map { ($0, text != key) }
     }
 
-    /// One page of a whole list, in the requested order, and the model around its rows.
-    func page(of items: [Item], _ request: PageRequest) -> (items: [Item], model: Model) {
+    /// One page of a whole list, in the requested order, and the display around its rows.
+    func page(of items: [Item], _ request: PageRequest) -> (items: [Item], display: Display) {
         let last = max(1, (items.count + pageSize - 1) / pageSize)
         let number = min(max(1, request.query["page"].flatMap { Int($0) } ?? 1), last)
         let shown = Array(sorted(items, request).dropFirst((number - 1) * pageSize).prefix(pageSize))
-        var model = frame(ListTotal(count: items.count), shown: shown.count, orders: nil, request)
-        if number < last { model["more"] = address(request, adding: "page=\(number + 1)") }
-        if number > 1 { model["previous"] = address(request, adding: "page=\(number - 1)") }
-        if number > 2 { model["first"] = address(request) }
-        if last > 1 { model["position"] = "page \(number) of \(ProgressText.grouped(last))" }
-        return (shown, model)
+        var display = frame(ListTotal(count: items.count), shown: shown.count, orders: nil, request)
+        if number < last { display["more"] = address(request, adding: "page=\(number + 1)") }
+        if number > 1 { display["previous"] = address(request, adding: "page=\(number - 1)") }
+        if number > 2 { display["first"] = address(request) }
+        if last > 1 { display["position"] = "page \(number) of \(ProgressText.grouped(last))" }
+        return (shown, display)
     }
 
     /// Reads up to `limit` entries after a cursor, in the natural order or its opposite.
@@ -59,7 +59,7 @@ struct SortedList<Item: Sendable>: Sendable {
             items: [Item], next: String?
         )
 
-    /// One page of a stored list, and the model around its rows. `count` is called only for a list of several pages.
+    /// One page of a stored list, and the display around its rows. `count` is called only for a list of several pages.
     ///
     /// A search starts with a quick look. If that stops before the page is full, `likely` adds what an index finds
     /// further on, and the page offers a thorough search, which starts over and lists each match in its place.
@@ -69,7 +69,7 @@ struct SortedList<Item: Sendable>: Sendable {
         read: Reader,
         count: () async throws -> ListTotal,
         likely: (_ shown: [Item]) async -> [Item] = { _ in [] }
-    ) async throws -> (items: [Item], model: Model) {
+    ) async throws -> (items: [Item], display: Display) {
         var total: ListTotal?
         if order(request) != nil { total = try await count() }
         if let total, total.isExact, total.count <= Self.sortLimit {
@@ -97,23 +97,23 @@ struct SortedList<Item: Sendable>: Sendable {
         if total == nil, cursor != nil || next != nil { total = try await count() }
         var known = total ?? ListTotal(count: items.count)
         if !known.isExact { known.count = max(known.count, items.count) }
-        var model = frame(known, shown: items.count, next: next, isReversible: isReversible, request)
-        model["stoppedAmong"] = isCutShort ? noun + "s" : ""
-        if isCutShort, isQuick { (model["more"], model["thorough"]) = ("", address(request, adding: "thorough=1")) }
+        var display = frame(known, shown: items.count, next: next, isReversible: isReversible, request)
+        display["stoppedAmong"] = isCutShort ? noun + "s" : ""
+        if isCutShort, isQuick { (display["more"], display["thorough"]) = ("", address(request, adding: "thorough=1")) }
         // Only a search that has looked everywhere may say that nothing matches.
-        model["hasNone"] = items.isEmpty && next == nil && cursor == nil
-        model["hasNoMore"] = items.isEmpty && next == nil && cursor != nil
-        return (items, model)
+        display["hasNone"] = items.isEmpty && next == nil && cursor == nil
+        display["hasNoMore"] = items.isEmpty && next == nil && cursor != nil
+        return (items, display)
     }
 
-    /// The model around the rows of a page that follows a cursor. The list has only its natural order and, if
+    /// The display around the rows of a page that follows a cursor. The list has only its natural order and, if
     /// `isReversible`, the opposite one.
     private func frame(_ total: ListTotal, shown: Int, next: String?, isReversible: Bool, _ request: PageRequest)
-        -> Model
+        -> Display
     {
         let orders: Set<String> = isReversible ? [natural, "-" + natural] : []
         let fitsInMemory = total.isExact && total.count <= Self.sortLimit
-        var model = frame(total, shown: shown, orders: fitsInMemory ? nil : orders, request)
+        var display = frame(total, shown: shown, orders: fitsInMemory ? nil : orders, request)
         let cursor = request.query["cursor"]
         let trail = cursor == nil ? PageTrail.start : PageTrail(request.query.raw("back")) { _ in true }
         func link(_ cursor: String?, _ trail: PageTrail?) -> String {
@@ -121,13 +121,13 @@ struct SortedList<Item: Sendable>: Sendable {
             let back = trail.map { "&back=" + $0.text.percentEncoded } ?? ""
             return address(request, adding: "cursor=" + cursor.percentEncoded + back)
         }
-        if next != nil || cursor != nil { model["isPartial"] = true }
-        if let next { model["more"] = link(next, trail?.extended(by: cursor)) }
+        if next != nil || cursor != nil { display["isPartial"] = true }
+        if let next { display["more"] = link(next, trail?.extended(by: cursor)) }
         if cursor != nil {
-            model["first"] = address(request)
-            if let previous = trail?.previous { model["previous"] = link(previous.cursor, previous.trail) }
+            display["first"] = address(request)
+            if let previous = trail?.previous { display["previous"] = link(previous.cursor, previous.trail) }
         }
-        return model
+        return display
     }
 
     /// Whether the request is for a file instead of a page.
@@ -153,15 +153,15 @@ struct SortedList<Item: Sendable>: Sendable {
 
     private func sorted(_ items: [Item], _ request: PageRequest) -> [Item] {
         guard let (column, isDescending) = order(request) else { return items }
-        return TextOrder.indices(of: items.map(column.text), isDescending: isDescending).map { items[$0] }
+        return TextSorting.indices(of: items.map(column.text), isDescending: isDescending).map { items[$0] }
     }
 
     /// `orders` has the values of `sort` that work for this list, or is `nil` if all do.
-    private func frame(_ total: ListTotal, shown: Int, orders: Set<String>?, _ request: PageRequest) -> Model {
+    private func frame(_ total: ListTotal, shown: Int, orders: Set<String>?, _ request: PageRequest) -> Display {
         let wanted = order(request).map { ($0.isDescending ? "-" : "") + $0.column.key } ?? natural
         let isRefused = wanted != natural && orders?.contains(wanted) == false
         let current = isRefused ? natural : wanted
-        let heads = columns.filter { !$0.title.isEmpty }.map { column -> Model in
+        let heads = columns.filter { !$0.title.isEmpty }.map { column -> Display in
             let next = current == column.key ? "-" + column.key : column.key
             let isOffered = !column.key.isEmpty && orders?.contains(next) != false
             let direction = current == column.key ? "ascending" : current == "-" + column.key ? "descending" : ""

@@ -30,18 +30,18 @@ enum Confirmation {
         name == "pin" || name == "clientSecret"
     }
 
-    /// Returns a route that first answers a form's `confirm` field. `dryRun` is the version that writes nothing.
-    static func asking(before route: PageRoute, dryRun: PageRoute) -> PageRoute {
-        guard route.method == .post else { return route }
-        return PageRoute(route.method, route.path, route.access, formLimit: route.formLimit) { request in
+    /// Returns a handler that first answers a form's `confirm` field. `dryRun` is the version that writes nothing.
+    static func asking(before handler: PageHandler, dryRun: PageHandler) -> PageHandler {
+        guard handler.method == .post else { return handler }
+        return PageHandler(handler.method, handler.path, handler.access, formLimit: handler.formLimit) { request in
             if let question = await question(request, dryRun: dryRun) { return question }
-            return try await route.handle(request)
+            return try await handler.handle(request)
         }
     }
 
     /// Returns the answer to the script's request for a preview, or the page with the question. Returns `nil` if the
     /// form is to be carried out.
-    private static func question(_ request: PageRequest, dryRun: PageRoute) async -> Response? {
+    private static func question(_ request: PageRequest, dryRun: PageHandler) async -> Response? {
         guard request.form.raw(names.text) != nil else { return nil }
         let losses = await losses(of: request, dryRun)
         if request.http.headers[.accept] == "application/json" {
@@ -54,21 +54,21 @@ enum Confirmation {
         guard request.form[names.text] != nil || !losses.isEmpty else { return nil }
         let verb = request.form[names.title] ?? "Continue"
         let fields = request.form.pairs.filter { ![names.text, names.title, FormToken.field].contains($0.name) }
-        let model: Model = [
+        let display: Display = [
             "question": verb + "?", "text": request.form[names.text] ?? "", "verb": verb,
             "action": request.http.uri.path, "back": request.referringPage ?? "/",
-            "hasLosses": !losses.isEmpty, "losses": losses.map { ["line": $0] as Model },
+            "hasLosses": !losses.isEmpty, "losses": losses.map { ["line": $0] as Display },
             "fields": fields.filter { !isSecret($0.name) }.map {
-                ["name": $0.name, "value": $0.value] as Model
+                ["name": $0.name, "value": $0.value] as Display
             },
             "secrets": fields.filter { isSecret($0.name) && !$0.value.isEmpty }
-                .map { ["name": $0.name, "label": FieldWords.label($0.name)] as Model },
+                .map { ["name": $0.name, "label": FieldWords.label($0.name)] as Display },
         ]
-        return request.page("confirm", title: verb, model)
+        return request.page("confirm", title: verb, display)
     }
 
-    private static func losses(of request: PageRequest, _ dryRun: PageRoute) async -> [String] {
-        guard PageRoute.previewed.contains(dryRun.path), let caller = request.caller else { return [] }
+    private static func losses(of request: PageRequest, _ dryRun: PageHandler) async -> [String] {
+        guard PageHandler.previewed.contains(dryRun.path), let caller = request.caller else { return [] }
         let preview = ChangePreview(for: caller)
         let status: HTTPResponse.Status
         do {
@@ -86,7 +86,7 @@ enum Confirmation {
             return [warning] + LossWords(request: request).lines(preview.entries)
         }
         let impact = preview.routes.impact
-        return await request.site.routes.warnings(beyondLossesOf: preview).map { request.site.readable($0) }
+        return await request.site.handlers.warnings(beyondLossesOf: preview).map { request.site.readable($0) }
             + impact.sentences(losing: preview.entries.lossCounts.map(\.field))
             + LossWords(request: request).lines(preview.entries)
     }

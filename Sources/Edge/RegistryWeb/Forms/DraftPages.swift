@@ -10,7 +10,7 @@ import RegistryHTTP
 /// Only this user gets the key, and every node derives the same one. Nobody else can read a draft, or make a link that
 /// fills in this user's form.
 struct DraftPages: Sendable {
-    var routes: [PageRoute] { [PageRoute(.get, "/draft-key", .anybody, handle: key)] }
+    var handlers: [PageHandler] { [PageHandler(.get, "/draft-key", .anybody, handle: key)] }
 
     private func key(_ request: PageRequest) async -> Response {
         let sessions = request.site.sessions

@@ -20,13 +20,13 @@ struct EditForm {
         return current.first { $0.name == name }?.value ?? ""
     }
 
-    var model: Model {
-        let conflicts = current.compactMap { name, value -> Model? in
+    var display: Display {
+        let conflicts = current.compactMap { name, value -> Display? in
             guard let original = form.original(name), original != value else { return nil }
             return ["label": FieldWords.label(name), "old": original, "new": value, "isEdited": form.isEdited(name)]
         }
         return [
-            "originals": current.map { ["name": $0.name, "value": $0.value] as Model },
+            "originals": current.map { ["name": $0.name, "value": $0.value] as Display },
             "conflicts": conflicts, "hasConflicts": !conflicts.isEmpty,
         ]
     }

@@ -47,15 +47,15 @@ struct KeptForm: Sendable {
         return bytes
     }
 
-    /// The model of the page that stands in for a form that can't be filled in again, such as a later step of a task.
-    var summary: Model {
+    /// The display of the page that stands in for a form that can't be filled in again, such as a later step of a task.
+    var summary: Display {
         let internalNames: Set<String> = ["request", "version", "run", "confirm", "confirmTitle"]
         let entered = fields.filter { !$0.value.isEmpty && !internalNames.contains($0.name) && !$0.name.contains(".") }
         return [
             "question": "Continue where you left off?", "verb": "Submit form", "action": action, "back": "/",
             "text": "Your session ended before this form was submitted. Nothing has been changed yet.",
-            "fields": fields.map { ["name": $0.name, "value": $0.value] as Model },
-            "entries": entered.prefix(30).map { field -> Model in
+            "fields": fields.map { ["name": $0.name, "value": $0.value] as Display },
+            "entries": entered.prefix(30).map { field -> Display in
                 let value = field.value.count > 200 ? field.value.prefix(200) + "…" : field.value
                 return [
                     "label": FieldWords.label(field.name),

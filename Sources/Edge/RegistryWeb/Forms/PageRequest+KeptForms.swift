@@ -65,17 +65,17 @@ extension PageRequest {
     }
 
     /// Renders a page with the kept form filled in or, if the page does not have that form, a summary to submit.
-    func restoring(_ kept: KeptForm, on template: String, title: String, _ model: Model) -> Response {
+    func restoring(_ kept: KeptForm, on template: String, title: String, _ display: Display) -> Response {
         var request = self
         request.keptForm = nil
-        var model = model
-        model["notice"] =
+        var display = display
+        display["notice"] =
             [
                 "text": "What you entered is back in the form below.",
                 "decided": "It has not been submitted yet. Check it, then submit it again.",
-            ] as Model
+            ] as Display
         var response =
-            FormFiller(kept).filled(request.html(template, title: title, model)).map {
+            FormFiller(kept).filled(request.html(template, title: title, display)).map {
                 request.respond($0, status: .ok)
             }
             ?? request.page("confirm", title: "Continue", kept.summary)

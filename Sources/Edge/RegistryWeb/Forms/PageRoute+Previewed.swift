@@ -1,5 +1,5 @@
-extension PageRoute {
-    /// The paths whose losses come from a dry run. A route that checks a password or a PIN must never be listed,
+extension PageHandler {
+    /// The paths whose losses come from a dry run. A handler that checks a password or a PIN must never be listed,
     /// because a dry run doesn't count wrong guesses.
     package static let previewed: Set<String> = [
         "/numbers/{number}/update", "/numbers/{number}/release", "/numbers/{number}/suspend",

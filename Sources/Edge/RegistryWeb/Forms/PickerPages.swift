@@ -6,13 +6,13 @@ import RegistryHTTP
 
 /// `/pick/...`: the suggestions that the pickers' script shows as the user types.
 struct PickerPages: Sendable {
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/pick/carriers", .anybody) { request in
+            PageHandler(.get, "/pick/carriers", .anybody) { request in
                 let found = request.offered(request.site.carriers(containing: request.query["q"] ?? ""))
                 return Self.respond(found.prefix(PickerText.suggestions).map { request.site.carrier($0.ocn) }, request)
             },
-            PageRoute(.get, "/pick/customers", .operation(.manageCustomers)) { request in
+            PageHandler(.get, "/pick/customers", .operation(.manageCustomers)) { request in
                 let found = await request.site.customers(
                     containing: request.query["q"] ?? "",
                     caller: try request.person()

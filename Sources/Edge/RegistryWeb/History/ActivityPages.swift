@@ -8,9 +8,9 @@ struct ActivityPages: Sendable {
     static let administration: String = "/administration"
     private static let filters: [String] = ["author", "job", "customer", "record", "ocn", "from", "through"]
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         ["/activity", Self.administration].map { path in
-            PageRoute(
+            PageHandler(
                 .get,
                 path,
                 .operation(.listHoldings),
@@ -46,7 +46,7 @@ struct ActivityPages: Sendable {
             later.cursor = page.next
             let next: Page<LogEntry, String>? =
                 page.next == nil ? nil : try await request.site.log.list(later, caller: caller)
-            return (page.items.flatMap { LogModel($0, request).lines }, next)
+            return (page.items.flatMap { LogDisplay($0, request).lines }, next)
         }
     }
 
@@ -56,17 +56,18 @@ struct ActivityPages: Sendable {
         let (kept, entries) = (request.query.query(without: ["cursor", "format"]), found?.items ?? [])
         let isForActs: Bool = request.http.uri.path == Self.administration
         let (path, title) = isForActs ? (Self.administration, "Administration log") : ("/activity", "Activity")
-        var model: Model = [
+        var display: Display = [
             "isAdministrator": request.caller?.role.isForAllCarriers == true, "isFiltered": !kept.isEmpty,
-            "isForActs": isForActs, "logPath": path, "rows": entries.map { LogModel($0, request).row },
+            "isForActs": isForActs, "logPath": path, "rows": entries.map { LogDisplay($0, request).row },
             "isEmpty": entries.isEmpty && problem == nil, "mergerNews": await MergerNews.recent(request),
             "more": found?.next.map { "\(path)?cursor=\($0)&" + kept } ?? "", "hasEntries": !entries.isEmpty,
             "csv": "\(path)?format=csv&" + kept, "xlsx": "\(path)?format=xlsx&" + kept,
         ]
-        model["filter"] = Dictionary(uniqueKeysWithValues: Self.filters.map { ($0, request.query[$0] ?? "") }) as Model
+        display["filter"] =
+            Dictionary(uniqueKeysWithValues: Self.filters.map { ($0, request.query[$0] ?? "") }) as Display
         if request.query["job"] != nil, let first = entries.first {
-            model["opened"] = LogModel(first, request).job(undoing: true)
+            display["opened"] = LogDisplay(first, request).job(undoing: true)
         }
-        return request.page("activity", title: title, model, problem: problem)
+        return request.page("activity", title: title, display, problem: problem)
     }
 }

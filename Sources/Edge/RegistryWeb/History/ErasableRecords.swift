@@ -11,13 +11,13 @@ struct ErasableRecords {
     private static let budget = 20_000
 
     /// The list on the erase page.
-    func model() async throws -> Model {
+    func display() async throws -> Display {
         let (caller, site) = (try request.person(), request.site)
         let (customers, isComplete) =
             await erasures.removedCustomers(for: caller, limit: Self.limit + 1, budget: Self.budget).outcome
         let accounts = erasures.disabledAccounts(for: caller)
-        func row(_ kind: String, _ type: String, _ name: String, _ record: String, _ time: Timestamp) -> Model {
-            ["kind": kind, "type": type, "name": name, "record": record, "time": site.timeModel(time)]
+        func row(_ kind: String, _ type: String, _ name: String, _ record: String, _ time: Timestamp) -> Display {
+            ["kind": kind, "type": type, "name": name, "record": record, "time": site.timeDisplay(time)]
         }
         let rows =
             customers.prefix(Self.limit).map { row("customer", "Removed customer", $0.name, "\($0.id)", $0.updatedAt) }

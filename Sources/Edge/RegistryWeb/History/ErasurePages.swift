@@ -39,11 +39,11 @@ struct ErasurePages: Sendable {
         }
     }
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/erase", .operation(.eraseData)) { request in try await page(request) },
-            PageRoute(.post, "/erase/review", .operation(.eraseData), handle: review),
-            PageRoute(.post, "/erase", .operation(.eraseData), handle: confirm),
+            PageHandler(.get, "/erase", .operation(.eraseData)) { request in try await page(request) },
+            PageHandler(.post, "/erase/review", .operation(.eraseData), handle: review),
+            PageHandler(.post, "/erase", .operation(.eraseData), handle: confirm),
         ]
     }
 
@@ -55,11 +55,11 @@ struct ErasurePages: Sendable {
             let known = try customer.flatMap { request.site.customers.known($0, caller: try request.person()) }
             let heading = known.flatMap { $0.isErased ? nil : $0.choice } ?? record
             let subjects = ErasureRule.Subject.allCases.filter(report.subjects.contains)
-            let review: Model = [
+            let review: Display = [
                 "kind": kind.rawValue, "record": record, "heading": heading, "kept": kind.kept,
                 "version": "\(report.baseVersion)", "hasData": !subjects.isEmpty || report.lacksOtherRecords,
                 "hasItems": !subjects.isEmpty, "counts": Self.counts(report),
-                "items": subjects.map { ["text": $0.details] as Model }, "hasRemaining": report.remainingVersions > 0,
+                "items": subjects.map { ["text": $0.details] as Display }, "hasRemaining": report.remainingVersions > 0,
                 "lacksOthers": report.lacksOtherRecords,
             ]
             return try await page(request, review: review)
@@ -76,38 +76,38 @@ struct ErasurePages: Sendable {
         }
     }
 
-    private func model(of progress: LongErasures.Progress, _ request: PageRequest) throws -> Model {
+    private func display(of progress: LongErasures.Progress, _ request: PageRequest) throws -> Display {
         switch progress {
         case .searched(let versions): return ["searched": ProgressText.grouped(versions)]
         case .ended(.success(let report)): return ["outcome": Self.outcome(report)]
-        case .ended(.failure(let failure)): return ["failure": AlertModel.make(try request.explanation(of: failure))]
+        case .ended(.failure(let failure)): return ["failure": AlertDisplay.make(try request.explanation(of: failure))]
         }
     }
 
-    private func page(_ request: PageRequest, review: Model? = nil, problem: Explanation? = nil) async throws
+    private func page(_ request: PageRequest, review: Display? = nil, problem: Explanation? = nil) async throws
         -> Response
     {
-        var model: Model = [
+        var display: Display = [
             "record": request.form["record"] ?? "", "overridesHold": request.form.flag("overrideHold"),
             "canOverride": request.caller?.role == .systemAdministrator,
-            "kinds": Kind.allCases.map { kind -> Model in
+            "kinds": Kind.allCases.map { kind -> Display in
                 ["value": kind.rawValue, "label": kind.label, "isChosen": kind.rawValue == request.form["kind"]]
             },
         ]
         if let review {
-            model["review"] = review
+            display["review"] = review
         } else {
-            model["long"] = try longErasures.progress(for: request.person()).map { try self.model(of: $0, request) }
-            model["erasable"] = try await ErasableRecords(erasures: erasures, request: request).model()
+            display["long"] = try longErasures.progress(for: request.person()).map { try self.display(of: $0, request) }
+            display["erasable"] = try await ErasableRecords(erasures: erasures, request: request).display()
             if let held = try? await erasures.holds.list(caller: request.person()), !held.isEmpty {
-                model["holds"] =
+                display["holds"] =
                     [
                         "size": CountWords.counted(held.count, "number"),
-                        "numbers": held.prefix(100).map { ["digits": "\($0.number)"] as Model },
-                    ] as Model
+                        "numbers": held.prefix(100).map { ["digits": "\($0.number)"] as Display },
+                    ] as Display
             }
         }
-        return request.page("erase", title: "Erase personal data", model, problem: problem)
+        return request.page("erase", title: "Erase personal data", display, problem: problem)
     }
 
     /// `record` names what was erased. For a customer it is the ID, so that a confirmation erases what was reviewed.

@@ -8,27 +8,27 @@ import RegistryHTTP
 struct HookPages: Sendable {
     let hooks: Hooks
 
-    private static let access: PageRoute.Access = .operation(.manageHooks)
+    private static let access: PageHandler.Access = .operation(.manageHooks)
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/hooks", Self.access) { request in try await list(request) },
-            PageRoute(.post, "/hooks", Self.access, failingOn: list, handle: add),
-            PageRoute(.get, "/hooks/{id}", Self.access) { request in try await show(request) },
-            PageRoute(.post, "/hooks/{id}/pause", Self.access) { request in
+            PageHandler(.get, "/hooks", Self.access) { request in try await list(request) },
+            PageHandler(.post, "/hooks", Self.access, failingOn: list, handle: add),
+            PageHandler(.get, "/hooks/{id}", Self.access) { request in try await show(request) },
+            PageHandler(.post, "/hooks/{id}/pause", Self.access) { request in
                 try await change(request, .paused, "Webhook paused. No events are sent until you enable it.")
             },
-            PageRoute(.post, "/hooks/{id}/start", Self.access) { request in
+            PageHandler(.post, "/hooks/{id}/start", Self.access) { request in
                 try await change(request, .active, "The webhook is enabled and will receive new events from now on.")
             },
-            PageRoute(.post, "/hooks/{id}/remove", Self.access) { request in
+            PageHandler(.post, "/hooks/{id}/remove", Self.access) { request in
                 try await change(request, .removed, "Webhook removed.")
             },
-            PageRoute(.post, "/hooks/{id}/secret", Self.access, handle: renewSecret),
-            PageRoute(.post, "/hooks/{id}/test", Self.access) { request in
+            PageHandler(.post, "/hooks/{id}/secret", Self.access, handle: renewSecret),
+            PageHandler(.post, "/hooks/{id}/test", Self.access) { request in
                 try await send(request) { try await hooks.test($0, request.command()) }
             },
-            PageRoute(.post, "/hooks/{id}/deliveries/{delivery}/resend", Self.access) { request in
+            PageHandler(.post, "/hooks/{id}/deliveries/{delivery}/resend", Self.access) { request in
                 try await send(request) {
                     try await hooks.resend(try request.parameter("delivery"), of: $0, request.command())
                 }
@@ -41,15 +41,15 @@ struct HookPages: Sendable {
     private func list(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let all = try hooks.list(visibleTo: request.person())
         let failing = try await hooks.failing(visibleTo: request.person())
-        let model: Model = [
+        let display: Display = [
             "isAdministrator": request.caller?.role == .systemAdministrator, "url": request.form["url"] ?? "",
             "ocn": request.form["ocn"] ?? "", "isEmpty": all.isEmpty,
-            "choices": NumberEvent.Kind.allCases.map { ["name": $0.rawValue, "text": $0.words] as Model },
+            "choices": NumberEvent.Kind.allCases.map { ["name": $0.rawValue, "text": $0.words] as Display },
             "rows": all.sorted { $0.record.createdAt > $1.record.createdAt }.map {
-                Self.model($0.record, failing, request.site)
+                Self.display($0.record, failing, request.site)
             },
         ]
-        return request.page("hooks", title: "Webhooks", model, problem: problem)
+        return request.page("hooks", title: "Webhooks", display, problem: problem)
     }
 
     private func add(_ request: PageRequest) async throws -> Response {
@@ -78,26 +78,26 @@ struct HookPages: Sendable {
         let id = try request.parameter("id")
         let hook = try hooks.show(id, visibleTo: request.person()).record
         let deliveries = (try? await hooks.deliveries(of: id, for: request.person())) ?? []
-        var model = Self.model(hook, try await hooks.failing(visibleTo: request.person()), request.site)
-        model["deliveryNote"] = hooks.note(about: hook) ?? ""
-        model["isBounded"] = request.caller?.enforcedBoundary != nil
-        model["isGone"] = hook.state == .gone
-        model["isEmpty"] = deliveries.isEmpty && hooks.note(about: hook) == nil
-        model["rows"] = deliveries.prefix(100).map { delivery -> Model in
+        var display = Self.display(hook, try await hooks.failing(visibleTo: request.person()), request.site)
+        display["deliveryNote"] = hooks.note(about: hook) ?? ""
+        display["isBounded"] = request.caller?.enforcedBoundary != nil
+        display["isGone"] = hook.state == .gone
+        display["isEmpty"] = deliveries.isEmpty && hooks.note(about: hook) == nil
+        display["rows"] = deliveries.prefix(100).map { delivery -> Display in
             let number = (try? JSONValue(parsing: Array(delivery.body.utf8)))?["data"]?["number"]?.string
-            var row: Model = [
+            var row: Display = [
                 "id": delivery.id, "hook": id, "event": delivery.event, "type": delivery.type, "state": delivery.state,
                 "isSent": delivery.state == "sent", "isFailed": delivery.state == "failed",
                 "attempts": delivery.attempts == 1 ? "1 attempt" : "\(delivery.attempts) attempts",
-                "answer": delivery.answer ?? "", "queued": request.site.timeModel(delivery.queuedAt),
+                "answer": delivery.answer ?? "", "queued": request.site.timeDisplay(delivery.queuedAt),
                 "canResend": hook.state == .active, "body": delivery.body,
             ]
             if let number = number.flatMap({ TelephoneNumber(e164: $0) }) {
-                row["number"] = request.site.numberModel(number)
+                row["number"] = request.site.numberDisplay(number)
             }
             return row
         }
-        return request.page("hook", title: "Webhook", model, problem: problem)
+        return request.page("hook", title: "Webhook", display, problem: problem)
     }
 
     private func change(_ request: PageRequest, _ state: HookState, _ notice: String) async throws -> Response {
@@ -123,17 +123,17 @@ struct HookPages: Sendable {
         )
     }
 
-    private static func model(_ hook: HookRecord, _ failing: Set<String>, _ site: Site) -> Model {
+    private static func display(_ hook: HookRecord, _ failing: Set<String>, _ site: Site) -> Display {
         let isFailing = failing.contains(hook.id)
-        var model: Model = [
+        var display: Display = [
             "id": hook.id, "url": hook.title, "state": isFailing ? "failing" : hook.state.rawValue,
             "isActive": hook.state == .active,
             "isFailing": isFailing, "isHealthy": hook.state == .active && !isFailing,
             "kinds": hook.kinds.map(\.words).joined(separator: ", "), "madeBy": hook.madeBy,
-            "created": site.timeModel(hook.createdAt),
+            "created": site.timeDisplay(hook.createdAt),
         ]
-        if let carrier = site.carrierModel(hook.ocn) { model["carrier"] = carrier }
-        return model
+        if let carrier = site.carrierDisplay(hook.ocn) { display["carrier"] = carrier }
+        return display
     }
 }
 

@@ -5,7 +5,7 @@ import Registry
 import RegistryHTTP
 
 /// An entry of the log, as a row of its page and as lines of a download.
-struct LogModel {
+struct LogDisplay {
     /// The page of a record whose history the reader can't open. A path that ends in a slash takes the record's ID.
     private static let others: [LogEntry.Kind: (noun: String, path: String)] = [
         .membership: ("Cluster", "/cluster"), .companies: ("Companies", "/companies"),
@@ -18,10 +18,10 @@ struct LogModel {
 
     private let entry: LogEntry
     private let request: PageRequest
-    private let event: Model
+    private let event: Display
 
     init(_ entry: LogEntry, _ request: PageRequest) {
-        (self.entry, self.request, event) = (entry, request, HistoryModel.event(entry.change, request.site))
+        (self.entry, self.request, event) = (entry, request, HistoryDisplay.event(entry.change, request.site))
     }
 
     private var author: Provenance { entry.change.initiator ?? entry.change.provenance }
@@ -52,7 +52,7 @@ struct LogModel {
             return (kind == .hook ? "\(noun) \(id)" : noun, path.hasSuffix("/") ? path + id : path)
         case .number(let number):
             return (
-                request.site.configuration.national(number), request.site.numberModel(number)["path"] as? String ?? ""
+                request.site.configuration.national(number), request.site.numberDisplay(number)["path"] as? String ?? ""
             )
         case .customer(let id): return (entry.name ?? id.description, "/activity?customer=\(id)")
         case .block(let block): return (block.written, "/blocks/\(block)")
@@ -67,7 +67,7 @@ struct LogModel {
     private var fields: [TableChange] {
         // A block is changing only until the nodes have confirmed that.
         let noise: [String] = entry.subject.parts.kind == "block" ? ["block", "status"] : Log.counters
-        return entry.change.changes.filter { !(HistoryModel.internals + noise).contains($0.field) }
+        return entry.change.changes.filter { !(HistoryDisplay.internals + noise).contains($0.field) }
             .map { change in
                 if case .other(.policy, _) = entry.subject, let setting = try? PolicySetting.named(change.field) {
                     let words: [String?] = [change.old, change.new].map { $0.map { setting.words($0) } }
@@ -79,18 +79,18 @@ struct LogModel {
             .uniqued { [FieldWords.label($0.field), $0.old, $0.new] }
     }
 
-    private var changes: [Model] {
+    private var changes: [Display] {
         guard case .number = entry.subject else {
-            return HistoryModel.rows(fields, request.site)
+            return HistoryDisplay.rows(fields, request.site)
         }
-        return HistoryModel.rows(ofNumber: entry.change.changes, LossWords(request: request), request.site)
+        return HistoryDisplay.rows(ofNumber: entry.change.changes, LossWords(request: request), request.site)
     }
 
     private var jobTitle: String { entry.job?.summary.map(JobPages.title) ?? "Job: " + headline }
 
-    func job(undoing: Bool) -> Model? {
+    func job(undoing: Bool) -> Display? {
         guard let job = entry.job else { return nil }
-        let canUndo: Bool = undoing && PageRoute.admits(request.caller, .operation(.importNumbers))
+        let canUndo: Bool = undoing && PageHandler.admits(request.caller, .operation(.importNumbers))
         return [
             "name": jobTitle, "file": job.summary?.file ?? "", "href": ActivityPages.path(job: job.id),
             "undo": job.summary.flatMap { canUndo && $0.isUndoable ? OrderPages.undoPath($0.id) : nil } ?? "",
@@ -98,10 +98,10 @@ struct LogModel {
     }
 
     /// The job that made this change, with its author and time.
-    var origin: Model { event.merging(job(undoing: false) ?? [:]) { $1 } }
+    var origin: Display { event.merging(job(undoing: false) ?? [:]) { $1 } }
 
-    var row: Model {
-        var row: Model = event
+    var row: Display {
+        var row: Display = event
         let isNamed: Bool = entry.change.initiator == nil && entry.change.actorName != nil
         row["byAuthor"] = isNamed ? "/activity?author=" + author.actor.percentEncoded : ""
         row["person"] = isNamed && MailAddress(author.actor) != nil ? entry.change.actorName ?? "" : ""

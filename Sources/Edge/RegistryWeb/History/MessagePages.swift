@@ -7,27 +7,27 @@ import Registry
 struct MessagePages: Sendable {
     let messages: Messages
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/messages", .operation(.readOutbox)) { request in try await show(request) },
-            PageRoute(.post, "/messages/test", .operation(.readOutbox), failingOn: show, handle: test),
+            PageHandler(.get, "/messages", .operation(.readOutbox)) { request in try await show(request) },
+            PageHandler(.post, "/messages/test", .operation(.readOutbox), failingOn: show, handle: test),
         ]
     }
 
     private func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
-        var model: Model = ["to": request.form["to"] ?? "", "isVoice": request.form["channel"] == "voice"]
+        var display: Display = ["to": request.form["to"] ?? "", "isVoice": request.form["channel"] == "voice"]
         let caller = try request.person()
         // If no messaging provider is configured, there are no deliveries to list, and the page says so.
         let answer = await Answer.of { try await messages.services(for: caller) }
         if answer.refusal != .notFound {
             let services = try answer.get()
             let list = try await messages.list(for: caller)
-            model["isSending"] = true
-            model["services"] = services.map { Self.model($0, request.site) }
-            model["rows"] = list.prefix(100).map { Self.model($0, request.site) }
-            model["isEmpty"] = list.isEmpty
+            display["isSending"] = true
+            display["services"] = services.map { Self.display($0, request.site) }
+            display["rows"] = list.prefix(100).map { Self.display($0, request.site) }
+            display["isEmpty"] = list.isEmpty
         }
-        return request.page("messages", title: "Messages", model, problem: problem)
+        return request.page("messages", title: "Messages", display, problem: problem)
     }
 
     private func test(_ request: PageRequest) async throws -> Response {
@@ -38,26 +38,26 @@ struct MessagePages: Sendable {
             : request.telephoneContact("to", isVoice: request.form["channel"] == "voice")
         let message = try await messages.test(address, for: request.person())
         let outcome = message.problem.map { "\(message.state): \($0)" } ?? message.state
-        let notice = "Test message to \(ContactModel.text(address, request.site)): \(outcome)."
+        let notice = "Test message to \(ContactDisplay.text(address, request.site)): \(outcome)."
         return request.redirect("/messages", notice: notice)
     }
 
-    private static func model(_ service: MessageServiceState, _ site: Site) -> Model {
-        var model: Model = [
+    private static func display(_ service: MessageServiceState, _ site: Site) -> Display {
+        var display: Display = [
             "name": service.name, "channel": channel(service.channel), "state": service.state,
             "class": service.state == "fails" ? "tag-bad" : service.state == "works" ? "tag-ok" : "",
             "sent": ProgressText.grouped(service.sentCount), "refused": ProgressText.grouped(service.refusedCount),
             "failed": ProgressText.grouped(service.failedCount), "cause": service.problem ?? "",
         ]
-        if let time = service.problemSince { model["since"] = site.timeModel(time) }
-        return model
+        if let time = service.problemSince { display["since"] = site.timeDisplay(time) }
+        return display
     }
 
-    private static func model(_ message: MessageState, _ site: Site) -> Model {
+    private static func display(_ message: MessageState, _ site: Site) -> Display {
         [
             "what": Self.eventWords(message.event), "channel": channel(message.channel), "node": "n\(message.owner)",
             "state": message.state, "isFailed": message.state == "failed", "attempts": "\(message.attempts)",
-            "time": site.timeModel(message.queuedAt), "cause": message.problem ?? "",
+            "time": site.timeDisplay(message.queuedAt), "cause": message.problem ?? "",
         ]
     }
 

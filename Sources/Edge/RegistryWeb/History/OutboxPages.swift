@@ -6,8 +6,8 @@ import Registry
 struct OutboxPages: Sendable {
     let messages: Messages
 
-    var routes: [PageRoute] {
-        [PageRoute(.get, "/outbox", .operation(.readOutbox), handle: show)]
+    var handlers: [PageHandler] {
+        [PageHandler(.get, "/outbox", .operation(.readOutbox), handle: show)]
     }
 
     private func show(_ request: PageRequest) async throws -> Response {
@@ -17,19 +17,19 @@ struct OutboxPages: Sendable {
             title: "Outbox",
             [
                 "isEmpty": entries.isEmpty,
-                "rows": entries.prefix(200).map { Self.model($0, request.site) },
+                "rows": entries.prefix(200).map { Self.display($0, request.site) },
             ]
         )
     }
 
-    private static func model(_ entry: DevelopmentOutbox.Entry, _ site: Site) -> Model {
-        var model: Model = ["time": site.timeModel(entry.time)]
+    private static func display(_ entry: DevelopmentOutbox.Entry, _ site: Site) -> Display {
+        var display: Display = ["time": site.timeDisplay(entry.time)]
         switch entry.recipient {
         case .mail(let mail, let name):
-            model["to"] = mail.text
-            model["name"] = name
+            display["to"] = mail.text
+            display["name"] = name
         case .telephone(let number), .sms(let number), .voice(let number):
-            model["to"] = site.configuration.national(number)
+            display["to"] = site.configuration.national(number)
         }
         let (channel, icon) =
             switch entry.rendering {
@@ -38,12 +38,14 @@ struct OutboxPages: Sendable {
             case .voice: ("Phone call", "telephone")
             }
         let (text, code) = (entry.rendering?.text ?? "", entry.event?.code ?? "")
-        model["channel"] = channel
-        model["icon"] = icon
-        if case .mail(let subject, _) = entry.rendering { model["subject"] = subject }
-        model["paragraphs"] = text.split(separator: "\n").map { ["text": String($0), "isCode": $0 == code] as Model }
+        display["channel"] = channel
+        display["icon"] = icon
+        if case .mail(let subject, _) = entry.rendering { display["subject"] = subject }
+        display["paragraphs"] = text.split(separator: "\n").map {
+            ["text": String($0), "isCode": $0 == code] as Display
+        }
         // A call spells its code out, which can't be copied.
-        model["spelled"] = text.contains(code) ? "" : code
-        return model
+        display["spelled"] = text.contains(code) ? "" : code
+        return display
     }
 }

@@ -3,23 +3,23 @@ import Numbering
 import Registry
 
 /// The top of `/my-numbers`: totals, the buttons for all numbers, and a banner for each pending port.
-enum CustomerOverviewModel {
+enum CustomerOverviewDisplay {
     /// Builds the overview. If `only` is a port's ID, just that port is shown.
-    static func make(_ overview: CustomerOverview, only id: String?, _ site: Site) -> Model {
-        var model: Model = [
+    static func make(_ overview: CustomerOverview, only id: String?, _ site: Site) -> Display {
+        var display: Display = [
             "pendingPorts": overview.ports.filter { id == nil || $0.id == id }.map { banner($0, site) }
         ]
         if overview.numberCount > 0 {
-            model["totals"] =
+            display["totals"] =
                 "\(numbers(overview.numberCount)), \(ProgressText.grouped(overview.lockedCount)) locked by you."
         }
         guard overview.isComplete else {
-            model["limit"] = ProgressText.grouped(site.records.limits.customerNumbersPerRequest)
-            return model
+            display["limit"] = ProgressText.grouped(site.records.limits.customerNumbersPerRequest)
+            return display
         }
-        if overview.lockedCount < overview.numberCount { model["lockAll"] = numbers(overview.numberCount) }
-        if overview.lockedCount > 0 { model["unlockAll"] = numbers(overview.lockedCount) }
-        return model
+        if overview.lockedCount < overview.numberCount { display["lockAll"] = numbers(overview.numberCount) }
+        if overview.lockedCount > 0 { display["unlockAll"] = numbers(overview.lockedCount) }
+        return display
     }
 
     /// Formats a count of phone numbers, such as `1 number` or `20,000 numbers`.
@@ -27,7 +27,7 @@ enum CustomerOverviewModel {
         ProgressText.grouped(count) + (count == 1 ? " number" : " numbers")
     }
 
-    private static func banner(_ port: PendingPort, _ site: Site) -> Model {
+    private static func banner(_ port: PendingPort, _ site: Site) -> Display {
         let count = port.numbers.count
         let gaining = site.company(port.gaining)
         let zone = port.numbers.first.map { site.ports.calendar(of: $0).zone } ?? .utc

@@ -17,21 +17,21 @@ struct CustomerPages: Sendable {
     /// list.
     private static let shownNumbers = 25
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/customers", .operation(.manageCustomers)) { request in try await list(request) },
-            PageRoute(.post, "/customers", .operation(.manageCustomers), failingOn: list, handle: add),
-            PageRoute(.get, "/customers/{id}", .operation(.manageCustomers)) { request in try await show(request) },
-            PageRoute(.post, "/customers/{id}", .operation(.manageCustomers), handle: change),
-            PageRoute(.post, "/customers/{id}/remove", .operation(.manageCustomers), handle: remove),
-            PageRoute(.post, "/customers/{id}/pin", .operation(.manageCustomers)) { request in
+            PageHandler(.get, "/customers", .operation(.manageCustomers)) { request in try await list(request) },
+            PageHandler(.post, "/customers", .operation(.manageCustomers), failingOn: list, handle: add),
+            PageHandler(.get, "/customers/{id}", .operation(.manageCustomers)) { request in try await show(request) },
+            PageHandler(.post, "/customers/{id}", .operation(.manageCustomers), handle: change),
+            PageHandler(.post, "/customers/{id}/remove", .operation(.manageCustomers), handle: remove),
+            PageHandler(.post, "/customers/{id}/pin", .operation(.manageCustomers)) { request in
                 let id = try await Self.id(request, customers)
                 return try await request.failing(on: show) {
                     let issued = try await ports.setPIN(ofCustomer: id, nil, request.command())
                     return CustomerPINPage.make(issued, request, back: "/customers/\(id)")
                 }
             },
-        ] + people.routes { request, problem in try await show(request, problem: problem) }
+        ] + people.handlers { request, problem in try await show(request, problem: problem) }
     }
 
     /// The customer ID from the URL path.
@@ -60,25 +60,25 @@ struct CustomerPages: Sendable {
             await customers.likely(for: query["q"] ?? "", caller: caller).filter { !shown.map(\.id).contains($0.id) }
         }
         let counts = await customers.numberCounts(of: records.map(\.id), upTo: Self.countedNumbers, caller: caller)
-        var model = Self.formModel(request, nil)
-        model["q"] = query["q"] ?? ""
-        model["hasNamesake"] = problem?.code == "namesake"
-        model["isFiltered"] = query["q"] != nil
-        model["list"] = list
+        var display = Self.formDisplay(request, nil)
+        display["q"] = query["q"] ?? ""
+        display["hasNamesake"] = problem?.code == "namesake"
+        display["isFiltered"] = query["q"] != nil
+        display["list"] = list
         if let id = query["removed"].flatMap({ CustomerID($0) }), request.may(.eraseData, .init(ocn: id.ocn)),
             let removed = customers.known(id, caller: caller), removed.isRemoved, !removed.isErased
         {
-            model["removed"] = ["id": id.description, "name": removed.name] as Model
+            display["removed"] = ["id": id.description, "name": removed.name] as Display
         }
-        model["rows"] = zip(records, counts).map { record, count -> Model in
+        display["rows"] = zip(records, counts).map { record, count -> Display in
             [
                 "path": "/customers/\(record.id)", "name": record.name, "reference": record.reference ?? "",
                 "contact": record.contact?.name ?? "", "numbers": "/numbers?customer=\(record.id)",
                 "count": (count.isExact ? "" : "More than ") + CountWords.counted(count.count, "number"),
-                "updated": request.site.timeModel(record.updatedAt),
+                "updated": request.site.timeDisplay(record.updatedAt),
             ]
         }
-        return request.page("customers", title: "Customers", model, problem: problem)
+        return request.page("customers", title: "Customers", display, problem: problem)
     }
 
     private typealias Table = SortedList<CustomerRecord>
@@ -119,37 +119,38 @@ struct CustomerPages: Sendable {
         var query = HoldingsQuery(limit: Self.shownNumbers)
         query.customer = .id(id)
         let held = try await numbers.list(query, caller: caller)
-        var model = Self.formModel(request, entry.record)
-        model["path"] = "/customers/\(id)"
-        model["id"] = id.description
-        model["title"] = entry.record.name
-        (model["version"], model["customerID"]) = ("\(entry.version)", "\(entry.record.id)")
-        model["updated"] = request.site.timeModel(entry.record.updatedAt)
-        model["rows"] = held.items.map { request.site.rowModel($0, now: held.asOf, caller: caller) }
-        model["hasNumbers"] = !held.items.isEmpty
-        model["hasMore"] = held.next != nil
-        model["total"] = try await numbers.count(query, caller: caller).words("number")
-        model["numbers"] = "/numbers?customer=\(id)"
+        var display = Self.formDisplay(request, entry.record)
+        display["path"] = "/customers/\(id)"
+        display["id"] = id.description
+        display["title"] = entry.record.name
+        (display["version"], display["customerID"]) = ("\(entry.version)", "\(entry.record.id)")
+        display["updated"] = request.site.timeDisplay(entry.record.updatedAt)
+        display["rows"] = held.items.map { request.site.rowDisplay($0, now: held.asOf, caller: caller) }
+        display["hasNumbers"] = !held.items.isEmpty
+        display["hasMore"] = held.next != nil
+        display["total"] = try await numbers.count(query, caller: caller).words("number")
+        display["numbers"] = "/numbers?customer=\(id)"
         if request.may(.listPorts, .init(ocn: id.ocn)) {
-            var rows = PortQueueModel(request, of: id.ocn)
+            var rows = PortQueueDisplay(request, of: id.ocn)
             let ports: [PortEntry] = try await request.site.portQueue.ports(
                 of: id,
                 limit: Self.shownNumbers,
                 caller: caller
             )
             if !ports.isEmpty {
-                model["ports"] = ["rows": rows.rows(ports), "zoneNote": PortQueueModel.zoneNote(request.site)] as Model
+                display["ports"] =
+                    ["rows": rows.rows(ports), "zoneNote": PortQueueDisplay.zoneNote(request.site)] as Display
             }
         }
-        model["people"] = people.models(of: id, request)
+        display["people"] = people.displays(of: id, request)
         // The invitation form also has an email field, so do not refill it with values submitted from the customer
         // form.
-        if request.form.raw("reference") != nil { model["typed"] = Model() }
-        return request.page("customer", title: entry.record.name, model, problem: problem)
+        if request.form.raw("reference") != nil { display["typed"] = Display() }
+        return request.page("customer", title: entry.record.name, display, problem: problem)
     }
 
     /// The fields of the form that edits a customer or, without a record, adds one.
-    private static func formModel(_ request: PageRequest, _ record: CustomerRecord?) -> Model {
+    private static func formDisplay(_ request: PageRequest, _ record: CustomerRecord?) -> Display {
         var request = request
         // The invitation form on the same page has fields of the same names, for a user.
         if request.form.raw("reference") == nil { request.form = FormValues() }
@@ -160,9 +161,9 @@ struct CustomerPages: Sendable {
             ("mail", record?.contact?.mail), ("telephone", record?.contact?.telephone?.description),
         ]
         let edit = EditForm(request, fields.map { ($0, $1 ?? "") })
-        var model: Model = ["edit": edit.model]
-        for (name, _) in fields { model[name] = record == nil ? request.form[name] ?? "" : edit[name] }
-        return model
+        var display: Display = ["edit": edit.display]
+        for (name, _) in fields { display[name] = record == nil ? request.form[name] ?? "" : edit[name] }
+        return display
     }
 
     // MARK: - Changing

@@ -9,31 +9,31 @@ struct CustomerPeoplePages: Sendable {
     let customers: Customers
     let accounts: Accounts
 
-    /// The routes of the forms. `page` renders the customer's page with an error.
-    func routes(_ page: @escaping @Sendable (PageRequest, Explanation) async throws -> Response) -> [PageRoute] {
-        func route(_ path: String, _ act: @escaping @Sendable (CustomerID, PageRequest) async throws -> Response)
-            -> PageRoute
+    /// The handlers of the forms. `page` renders the customer's page with an error.
+    func handlers(_ page: @escaping @Sendable (PageRequest, Explanation) async throws -> Response) -> [PageHandler] {
+        func handler(_ path: String, _ act: @escaping @Sendable (CustomerID, PageRequest) async throws -> Response)
+            -> PageHandler
         {
-            PageRoute(.post, "/customers/{id}/people" + path, .operation(.inviteCustomer)) { request in
+            PageHandler(.post, "/customers/{id}/people" + path, .operation(.inviteCustomer)) { request in
                 let id = try await CustomerPages.id(request, customers)
                 return try await request.failing(on: page) { try await act(id, request) }
             }
         }
         return [
-            route("", invite),
-            route("/{mail}/invite") { id, request in
+            handler("", invite),
+            handler("/{mail}/invite") { id, request in
                 try await AccountPages.invited(AccountPages.mail(request), request, accounts, back: "/customers/\(id)")
             },
-            route("/{mail}/disable") { id, request in
+            handler("/{mail}/disable") { id, request in
                 try await AccountPages.setDisabled(true, request, accounts, back: "/customers/\(id)")
             },
-            route("/{mail}/enable") { id, request in
+            handler("/{mail}/enable") { id, request in
                 try await AccountPages.setDisabled(false, request, accounts, back: "/customers/\(id)")
             },
         ]
     }
 
-    func models(of id: CustomerID, _ request: PageRequest) -> [Model] {
+    func displays(of id: CustomerID, _ request: PageRequest) -> [Display] {
         var query = AccountQuery(limit: .max)
         query.customer = id
         guard let caller = request.caller, let page = try? accounts.list(query, caller: caller) else {

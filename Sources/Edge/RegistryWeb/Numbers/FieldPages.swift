@@ -7,7 +7,7 @@ import RegistryHTTP
 struct FieldPages: Sendable {
     let fields: CustomFields
 
-    private static let access = PageRoute.Access.operation(.importNumbers)
+    private static let access = PageHandler.Access.operation(.importNumbers)
     private static let kinds: [(CustomField.Kind, String)] = [
         (.text, "Text"), (.number, "Number"), (.yesOrNo, "Yes or no"), (.choice, "Choice"),
     ]
@@ -17,13 +17,13 @@ struct FieldPages: Sendable {
         (.shared, "The owner, all carriers and the registry"), (.public, "Everyone"),
     ]
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/fields", Self.access) { request in try await list(request) },
-            PageRoute(.post, "/fields", Self.access) { request in
+            PageHandler(.get, "/fields", Self.access) { request in try await list(request) },
+            PageHandler(.post, "/fields", Self.access) { request in
                 try await finish(request, "Field saved.") { try await save(request) }
             },
-            PageRoute(.post, "/fields/{name}/remove", Self.access) { request in
+            PageHandler(.post, "/fields/{name}/remove", Self.access) { request in
                 try await finish(request, "Field removed.") {
                     try await fields.change(.remove(request.parameter("name")), request.command())
                 }
@@ -37,15 +37,15 @@ struct FieldPages: Sendable {
         let isOwn = { (field: CustomField) in !field.isRemoved && fields.owner(of: field, for: caller) == caller.carrier
         }
         let edited = (form["edit"] ?? request.query["edit"]).flatMap(all.filter(isOwn).named)
-        var model: Model = [
+        var display: Display = [
             "isAdministrator": caller.carrier == nil, "isEmpty": all.isEmpty, "edited": edited?.name ?? "",
             "hasChoices": edited?.kind ?? .choice == .choice,
             "choices": form.raw("choices") ?? edited?.choices.joined(separator: ", ") ?? "",
             "description": form.raw("description") ?? edited?.help ?? "",
-            "kinds": Choices.model(Self.kinds.map { ($0.rawValue, $1) }, chosen: form["kind"]),
-            "classes": Choices.model(Self.readers.map { ($0.rawValue, $1) }, chosen: form["privacy"]),
+            "kinds": Choices.display(Self.kinds.map { ($0.rawValue, $1) }, chosen: form["kind"]),
+            "classes": Choices.display(Self.readers.map { ($0.rawValue, $1) }, chosen: form["privacy"]),
         ]
-        model["rows"] = all.map { field -> Model in
+        display["rows"] = all.map { field -> Display in
             let kind = Self.kinds.first { $0.0 == field.kind }?.1
             return [
                 "name": field.name, "help": field.help, "isOwn": isOwn(field), "isRemoved": field.isRemoved,
@@ -54,7 +54,7 @@ struct FieldPages: Sendable {
                 "onPort": field.handling.survivesPort ? "Kept" : "Cleared",
             ]
         }
-        return request.page("fields", title: "Custom fields", model, problem: problem)
+        return request.page("fields", title: "Custom fields", display, problem: problem)
     }
 
     private func save(_ request: PageRequest) async throws -> Versioned<FieldCatalog> {

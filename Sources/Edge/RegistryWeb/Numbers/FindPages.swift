@@ -16,59 +16,59 @@ struct FindPages: Sendable {
         "country", "block", "holder",
     ]
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/find", .anybody) { request in try await find(request) },
-            PageRoute(.post, "/find", Self.allocation, handle: allocate),
-            PageRoute(.get, "/map.json", .anybody, handle: map),
+            PageHandler(.get, "/find", .anybody) { request in try await find(request) },
+            PageHandler(.post, "/find", Self.allocation, handle: allocate),
+            PageHandler(.get, "/map.json", .anybody, handle: map),
         ]
     }
 
     /// Subscribers can allocate a number too, but only one, so selecting is for those who can place bulk orders.
-    private static let allocation = PageRoute.Access.operation(.importNumbers)
+    private static let allocation = PageHandler.Access.operation(.importNumbers)
 
     private func find(_ request: PageRequest, refusal: Explanation? = nil) async throws -> Response {
         let query = request.query
-        var model: Model = [
+        var display: Display = [
             "tiles": request.site.configuration.tiles?.url ?? "",
             "attribution": request.site.configuration.tiles?.attribution ?? "",
-            "canSelect": PageRoute.admits(request.caller, Self.allocation),
+            "canSelect": PageHandler.admits(request.caller, Self.allocation),
             "isAdministrator": request.caller?.role == .systemAdministrator,
-            "filters": Self.filters.compactMap { name in query[name].map { ["name": name, "value": $0] as Model } },
+            "filters": Self.filters.compactMap { name in query[name].map { ["name": name, "value": $0] as Display } },
         ]
-        model["formOCN"] = request.form["ocn"] ?? query["holder"] ?? ""
-        for name in Self.filters { model[name] = query[name] ?? "" }
-        if let refusal { model["refusal"] = AlertModel.make(refusal) }
+        display["formOCN"] = request.form["ocn"] ?? query["holder"] ?? ""
+        for name in Self.filters { display[name] = query[name] ?? "" }
+        if let refusal { display["refusal"] = AlertDisplay.make(refusal) }
         do {
             var (search, spelling) = try self.search(request)
             search.cursor = query["cursor"].flatMap { AvailableCursor($0) }
             let page = try await freeNumbers.find(search, caller: request.caller)
-            model["runs"] = try await runs(besides: page.items, search, request).map { run -> Model in
+            display["runs"] = try await runs(besides: page.items, search, request).map { run -> Display in
                 [
                     "start": run.lowerBound.description, "size": CountWords.counted(search.limit, "number"),
                     "range": request.site.words(run),
                 ]
             }
             let pressed = search.pattern.contains.map(\.description).joined()
-            model["hint"] =
+            display["hint"] =
                 query["contains"].map { text in
                     text.contains(where: \.isLetter) && text.uppercased() != pressed
                         ? text.uppercased() + " is " + pressed : ""
                 } ?? ""
             let origins = await freeNumbers.origins(of: page.items)
-            model["numbers"] = page.items.map { result($0, from: origins[$0], spelling, request) }
-            model["towns"] = towns(search.place)
-            model["focus"] =
+            display["numbers"] = page.items.map { result($0, from: origins[$0], spelling, request) }
+            display["towns"] = towns(search.place)
+            display["focus"] =
                 search.place == .everywhere ? "" : page.items.first?.areaCode?.digits ?? ""
-            model["isEmpty"] = page.items.isEmpty
-            model["asOf"] = request.site.timeModel(page.asOf)
+            display["isEmpty"] = page.items.isEmpty
+            display["asOf"] = request.site.timeDisplay(page.asOf)
             if let next = page.next {
-                model["more"] = "/find?" + joined(query.query(without: ["cursor"]), "cursor=" + next.description)
+                display["more"] = "/find?" + joined(query.query(without: ["cursor"]), "cursor=" + next.description)
             }
         } catch {
-            model["problem"] = Self.model(try request.explanation(of: error))
+            display["problem"] = Self.display(try request.explanation(of: error))
         }
-        return request.page("find", title: "Find a number", model, status: refusal?.status ?? .ok)
+        return request.page("find", title: "Find a number", display, status: refusal?.status ?? .ok)
     }
 
     private func search(_ request: PageRequest) throws -> (AvailableQuery, NumberSpelling) {
@@ -100,21 +100,21 @@ struct FindPages: Sendable {
         from origin: NumberOrigin?,
         _ spelling: NumberSpelling,
         _ request: PageRequest
-    ) -> Model {
-        var model = request.site.numberModel(number)
-        model["parts"] =
+    ) -> Display {
+        var display = request.site.numberDisplay(number)
+        display["parts"] =
             request.country.hasFixedNotation(number)
             ? Self.parts(number, marking: spelling.matchedPositions(in: number))
-            : [["text": request.site.configuration.national(number), "mark": false] as Model]
-        model["word"] = spelling.text(of: number) ?? ""
-        model["town"] = origin?.place ?? ""
-        model["center"] = origin?.rateCenter?.text ?? ""
-        model["isSelected"] = request.form.all("number").contains(number.description)
-        return model
+            : [["text": request.site.configuration.national(number), "mark": false] as Display]
+        display["word"] = spelling.text(of: number) ?? ""
+        display["town"] = origin?.place ?? ""
+        display["center"] = origin?.rateCenter?.text ?? ""
+        display["isSelected"] = request.form.all("number").contains(number.description)
+        return display
     }
 
     /// Says which town a name or postal code was taken for, and which area codes it has.
-    private func towns(_ place: AvailableQuery.Place) -> [Model] {
+    private func towns(_ place: AvailableQuery.Place) -> [Display] {
         place.filters.compactMap { filter in
             guard case .town(let town) = filter else { return nil }
             let codes = freeNumbers.areaCodes(of: town).map { "\($0)" }
@@ -125,7 +125,7 @@ struct FindPages: Sendable {
         }
     }
 
-    private static func model(_ explanation: Explanation) -> Model {
+    private static func display(_ explanation: Explanation) -> Display {
         var explanation = explanation
         if let field = explanation.field.map({ $0.dropping(prefix: "matching.") }) { explanation.field = field }
         return ["title": explanation.title, "detail": explanation.detail, "field": explanation.field ?? ""]
@@ -166,24 +166,24 @@ struct FindPages: Sendable {
     }
 
     /// The order for the run that the page showed, for any of its matches, or else for the selected numbers.
-    private func order(_ request: PageRequest) throws -> Order {
+    private func order(_ request: PageRequest) throws -> JobSpec {
         let (form, limit) = (request.form, request.records.limits.jobSize)
-        let operation: Order.Operation = form["reserve"] == nil ? .allocate : .reserve
+        let operation: JobSpec.Operation = form["reserve"] == nil ? .allocate : .reserve
         let start: TelephoneNumber? = (form["runStart"] ?? form["reserve"]).flatMap { TelephoneNumber(e164: $0) }
         if let first = start, let count = try Self.runLength(form) {
-            return Order(operation: operation, selection: .range(first: first, count: count), isAllOrNothing: true)
+            return JobSpec(operation: operation, selection: .range(first: first, count: count), isAllOrNothing: true)
         }
         if operation == .allocate, form["run"] == "dry" || form["count"] != nil {
             guard let count = form["count"].flatMap({ Int($0) }), (1...limit).contains(count) else {
                 throw Explanation.field("count", "must be 1 to \(limit)")
             }
-            return Order(
+            return JobSpec(
                 operation: .allocate,
                 selection: .matching(try search(request).0, count: count),
                 isDryRun: true
             )
         }
-        return Order(operation: operation, selection: .numbers(Set(try form.tickedNumbers()).sorted()))
+        return JobSpec(operation: operation, selection: .numbers(Set(try form.tickedNumbers()).sorted()))
     }
 
     private static func spelling(_ query: FormValues) throws -> NumberSpelling {
@@ -212,7 +212,7 @@ struct FindPages: Sendable {
     }
 
     /// Splits a number's national digits into parts and marks those at the `wanted` positions after the area code.
-    private static func parts(_ number: TelephoneNumber, marking wanted: Set<Int>) -> [Model] {
+    private static func parts(_ number: TelephoneNumber, marking wanted: Set<Int>) -> [Display] {
         let digits = Array(number.digits.utf8.dropFirst())
         guard digits.count == 10 else { return [["text": number.digits, "mark": false]] }
         var parts: [(text: String, isMarked: Bool)] = [("(", false)]

@@ -2,38 +2,38 @@ import Numbering
 import Registry
 
 /// A record's versions as a timeline, newest first.
-enum HistoryModel {
+enum HistoryDisplay {
     /// The fields that are folded away, because they mean nothing to most readers.
     static let internals: [String] = [NumberField.id, .gusi, .number, .createdAt].map(\.name)
 
-    static func make(ofNumber history: RecordHistory, _ request: PageRequest, limit: Int) -> [Model] {
+    static func make(ofNumber history: RecordHistory, _ request: PageRequest, limit: Int) -> [Display] {
         let (site, words) = (request.site, LossWords(request: request))
         return history.entries.reversed().prefix(limit).map { entry in
-            var model = frame(entry, site)
-            model["changes"] = rows(ofNumber: entry.changes, words, site)
-            model["internals"] = entry.changes.filter { internals.contains($0.field) && $0.new != nil }.map {
+            var display = frame(entry, site)
+            display["changes"] = rows(ofNumber: entry.changes, words, site)
+            display["internals"] = entry.changes.filter { internals.contains($0.field) && $0.new != nil }.map {
                 row($0, words, site)
             }
-            return model
+            return display
         }
     }
 
-    static func make(_ history: RecordHistory, _ site: Site, limit: Int) -> [Model] {
+    static func make(_ history: RecordHistory, _ site: Site, limit: Int) -> [Display] {
         history.entries.reversed().prefix(limit).map { entry in
-            var model = frame(entry, site)
-            model["changes"] = rows(entry.changes, site)
-            return model
+            var display = frame(entry, site)
+            display["changes"] = rows(entry.changes, site)
+            return display
         }
     }
 
     /// The rows of the `changes` partial.
-    static func rows(ofNumber changes: [TableChange], _ words: LossWords, _ site: Site) -> [Model] {
+    static func rows(ofNumber changes: [TableChange], _ words: LossWords, _ site: Site) -> [Display] {
         changes.filter { !internals.contains($0.field) }.map { row($0, words, site) }
     }
 
-    static func rows(_ changes: [TableChange], _ site: Site) -> [Model] {
+    static func rows(_ changes: [TableChange], _ site: Site) -> [Display] {
         let hasTypes = PageCountry.current.plan.has(.americanTerms)
-        return changes.filter { hasTypes || $0.field != "companyType" }.map { change -> Model in
+        return changes.filter { hasTypes || $0.field != "companyType" }.map { change -> Display in
             let texts = [change.old, change.new].map {
                 shown(
                     $0,
@@ -50,7 +50,7 @@ enum HistoryModel {
         }
     }
 
-    private static func row(_ change: TableChange, _ words: LossWords, _ site: Site) -> Model {
+    private static func row(_ change: TableChange, _ words: LossWords, _ site: Site) -> Display {
         let texts = [change.old, change.new].map { text in
             shown(text.map { words.shown($0, in: change.field) }, of: NumberField(rawValue: change.field), site)
         }
@@ -62,11 +62,11 @@ enum HistoryModel {
         ]
     }
 
-    private static func frame(_ entry: HistoryEntry, _ site: Site) -> Model {
-        var model = event(entry, site)
-        model["version"] = "\(entry.version)"
-        if let sentence = entry.erasure.sentence { model["erasure"] = sentence }
-        return model
+    private static func frame(_ entry: HistoryEntry, _ site: Site) -> Display {
+        var display = event(entry, site)
+        display["version"] = "\(entry.version)"
+        if let sentence = entry.erasure.sentence { display["erasure"] = sentence }
+        return display
     }
 
     /// An account's address as it is, and an API key by its `name`, or else by its ID.
@@ -77,31 +77,31 @@ enum HistoryModel {
     }
 
     /// Who did what, and when.
-    static func event(_ entry: HistoryEntry, _ site: Site) -> Model {
+    static func event(_ entry: HistoryEntry, _ site: Site) -> Display {
         let (provenance, outcome) = (entry.provenance, entry.portOutcome)
         let author = entry.initiator ?? provenance
         let isOwn = author.isByNode || provenance.isResealed
         // The staff of another carrier appear as that carrier.
         let carrier = author.actor.hasPrefix("OCN ") ? OCN(author.actor.dropping(prefix: "OCN ")) : nil
-        var model: Model = [
+        var display: Display = [
             "operation": outcome?.eventName ?? provenance.operation.eventName,
             "actor": isOwn ? "the registry" : carrier.map(site.carrier) ?? name(ofActor: author.actor, entry.actorName),
             "role": isOwn || author.actor == author.role.words ? "" : author.role.label,
-            "node": "n\(provenance.node)", "time": site.timeModel(provenance.time),
+            "node": "n\(provenance.node)", "time": site.timeDisplay(provenance.time),
             "requestID": provenance.requestID.text,
         ]
         // Anyone can request a password reset, so a reset request must not be displayed as a password change.
         if provenance.operation == .setPassword, provenance.trailingAttempts > 0 {
-            model["operation"] = "Password change requested or attempted"
+            display["operation"] = "Password change requested or attempted"
         }
-        if isOwn, provenance.operation == .releaseNumber { model["operation"] = "Reservation or aging period ended" }
+        if isOwn, provenance.operation == .releaseNumber { display["operation"] = "Reservation or aging period ended" }
         if provenance.isResealed {
-            model["operation"] = "Private data sealed for its company"
+            display["operation"] = "Private data sealed for its company"
         } else if let source = provenance.source {
-            model["source"] =
+            display["source"] =
                 [.unlockNumber, .eraseData, .reclaimNumber].contains(provenance.operation) ? source : "from " + source
         }
-        return model
+        return display
     }
 
     private static func shown(_ text: String?, of field: NumberField?, _ site: Site) -> String {
@@ -119,7 +119,7 @@ enum HistoryModel {
     }
 
     /// Describes whether the history's hash chain is intact.
-    static func chain(_ history: RecordHistory) -> Model {
+    static func chain(_ history: RecordHistory) -> Display {
         let text: String
         switch history.flaw {
         case nil: text = "Chain verified: no change is missing or altered."

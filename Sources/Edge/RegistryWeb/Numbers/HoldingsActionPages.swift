@@ -9,14 +9,14 @@ struct HoldingsActionPages: Sendable {
     /// The number list, which is shown again with the error if an action fails.
     let list: HoldingsPages
 
-    var routes: [PageRoute] {
-        [PageRoute(.post, "/numbers/actions", .operation(.listHoldings), formLimit: 2 << 20, handle: act)]
+    var handlers: [PageHandler] {
+        [PageHandler(.post, "/numbers/actions", .operation(.listHoldings), formLimit: 2 << 20, handle: act)]
     }
 
     private static let maximumListed = 10_000
 
     /// The actions available for a carrier's numbers. An allocation is for those that it has reserved.
-    static let operations: [Order.Operation] = [
+    static let operations: [JobSpec.Operation] = [
         .update, .lock, .unlock, .suspend, .resume, .release, .reclaim, .allocate,
     ]
 
@@ -50,10 +50,10 @@ struct HoldingsActionPages: Sendable {
         "run", "csv", "listColumn", NumberChanges.keepingName, NumberChanges.correctingName,
     ]
 
-    private static func order(_ request: PageRequest) async throws -> (Order, unread: [String]) {
+    private static func order(_ request: PageRequest) async throws -> (JobSpec, unread: [String]) {
         let form = request.form
         let operation = try form.choice("operation", among: operations)
-        let selection: Order.Selection
+        let selection: JobSpec.Selection
         var unread: [String] = []
         let isForAll = form.flag("all")
         if form["csv"] != nil {
@@ -73,7 +73,7 @@ struct HoldingsActionPages: Sendable {
         } else {
             selection = .numbers(try form.tickedNumbers())
         }
-        var order = Order(operation: operation, selection: selection)
+        var order = JobSpec(operation: operation, selection: selection)
         order.isDryRun = form["run"] != "real"
         // An administrator who is looking at one carrier means no other's numbers.
         if form["csv"] != nil || operation.isTaking { order.ocn = try request.ocn("ocn") }
@@ -89,10 +89,10 @@ struct HoldingsActionPages: Sendable {
     }
 }
 
-extension Order.Operation {
+extension JobSpec.Operation {
     /// The options of a bulk action menu.
-    static func menu(_ operations: [Order.Operation], chosen: String?) -> [Model] {
-        Choices.model(operations.map { ($0.rawValue, $0.verb) }, chosen: chosen)
+    static func menu(_ operations: [JobSpec.Operation], chosen: String?) -> [Display] {
+        Choices.display(operations.map { ($0.rawValue, $0.verb) }, chosen: chosen)
     }
 
     /// The action's label.

@@ -63,9 +63,11 @@ struct HoldingsColumns: Sendable {
 
     static func title(_ name: String) -> String { ["state": "Status", "type": "Type"][name] ?? FieldWords.label(name) }
 
-    var flags: Model { Model(uniqueKeysWithValues: NumberField.allCases.map { ($0.name, shown.contains($0.name)) }) }
+    var flags: Display {
+        Display(uniqueKeysWithValues: NumberField.allCases.map { ($0.name, shown.contains($0.name)) })
+    }
 
-    var choices: [Model] { offered.map { ["value": $0, "text": Self.title($0), "selected": shown.contains($0)] } }
+    var choices: [Display] { offered.map { ["value": $0, "text": Self.title($0), "selected": shown.contains($0)] } }
 
     /// Returns a cell as the screen has it.
     func text(_ name: String, of entry: Versioned<NumberRecord>) -> String {

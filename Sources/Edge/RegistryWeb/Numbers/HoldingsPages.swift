@@ -8,12 +8,12 @@ import RegistryHTTP
 struct HoldingsPages: Sendable {
     let numbers: Numbers
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/numbers", .operation(.listHoldings)) { request in
+            PageHandler(.get, "/numbers", .operation(.listHoldings)) { request in
                 request.query["format"] == nil ? try await list(request) : try await export(request, isWhole: false)
             },
-            PageRoute(.get, "/numbers.csv", .operation(.listHoldings)) { request in
+            PageHandler(.get, "/numbers.csv", .operation(.listHoldings)) { request in
                 try await export(request, isWhole: true)
             },
         ]
@@ -22,52 +22,55 @@ struct HoldingsPages: Sendable {
     /// Renders the list. If `problem` is set, the page shows the error and keeps the form's values.
     func list(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let query = request.query
-        var model: Model = [
+        var display: Display = [
             "areaCode": query["areaCode"] ?? "", "q": query["q"] ?? "", "block": query["block"] ?? "",
             "ocn": query["ocn"] ?? "", "reference": query["reference"] ?? "",
             "customer": query["customer"] ?? "", "tagFilter": query["tag"] ?? "", "lacksRoute": query["route"] != nil,
             "isAdministrator": request.caller?.role.isForAllCarriers ?? false,
-            "states": Choices.model(NumberState.self, chosen: query["state"]).filter {
+            "states": Choices.display(NumberState.self, chosen: query["state"]).filter {
                 $0["value"] as? String != "available"
             },
-            "types": Choices.model(LineType.self, chosen: query["type"]),
+            "types": Choices.display(LineType.self, chosen: query["type"]),
             "isFiltered": !query.keeping(Self.filterNames).query().isEmpty,
             "hasRareFilters": !query.keeping(["areaCode", "type", "block", "reference", "route", "customField"]).query()
                 .isEmpty,
-            "canChange": PageRoute.admits(request.caller, .operation(.importNumbers)),
+            "canChange": PageHandler.admits(request.caller, .operation(.importNumbers)),
         ]
-        func hidden(_ names: Set<String>) -> [Model] {
+        func hidden(_ names: Set<String>) -> [Display] {
             query.keeping(names).pairs.map { ["name": $0.name, "value": $0.value] }
         }
         let columns = HoldingsColumns(request)
         let view =
             ([query.keeping(Self.address).query(without: Table.place)] + columns.remembered.map { "column=" + $0 })
             .filter { !$0.isEmpty }.joined(separator: "&")
-        model["filters"] = hidden(Self.address)
-        model["keptFilters"] = hidden(Self.filterNames.union(["sort"]))
-        model["keptColumns"] = hidden([HoldingsColumns.parameter])
-        model["columnChoices"] = columns.choices
-        model["shows"] = columns.flags
-        model["customFields"] = Choices.model(
+        display["filters"] = hidden(Self.address)
+        display["keptFilters"] = hidden(Self.filterNames.union(["sort"]))
+        display["keptColumns"] = hidden([HoldingsColumns.parameter])
+        display["columnChoices"] = columns.choices
+        display["shows"] = columns.flags
+        display["customFields"] = Choices.display(
             request.customFields.map { ($0.name, FieldWords.label($0.key)) },
             chosen: query["customField"]
         )
-        model["hasCustomFields"] = !request.customFields.isEmpty
-        model["customValue"] = query["customValue"] ?? ""
-        model["wholeFile"] = "/numbers.csv?" + query.keeping(Self.filterNames).query()
-        model["viewLink"] = view.isEmpty ? "" : "/numbers?" + view
-        model["operations"] = Order.Operation.menu(HoldingsActionPages.operations, chosen: request.form["operation"])
-        model["fields"] = Choices.model(
+        display["hasCustomFields"] = !request.customFields.isEmpty
+        display["customValue"] = query["customValue"] ?? ""
+        display["wholeFile"] = "/numbers.csv?" + query.keeping(Self.filterNames).query()
+        display["viewLink"] = view.isEmpty ? "" : "/numbers?" + view
+        display["operations"] = JobSpec.Operation.menu(
+            HoldingsActionPages.operations,
+            chosen: request.form["operation"]
+        )
+        display["fields"] = Choices.display(
             HoldingsActionPages.fields(request).map { ($0, FieldWords.label($0)) },
             chosen: request.form["field"]
         ).map { choice in
             let kinds = [NumberField.customer.name: "customers", NumberField.altSPID.name: "carriers"]
             return choice.merging(["pick": kinds[choice["value"] as? String ?? ""] ?? ""]) { $1 }
         }
-        model["listColumns"] = request.listColumns(after: problem)
-        model["pasted"] = request.form["csv"] ?? query["paste"] ?? ""
+        display["listColumns"] = request.listColumns(after: problem)
+        display["pasted"] = request.form["csv"] ?? query["paste"] ?? ""
         let ticked = Set(request.form.all("number"))
-        if let ocn = request.caller?.ocn { model["carrier"] = request.site.carrierModel(ocn) }
+        if let ocn = request.caller?.ocn { display["carrier"] = request.site.carrierDisplay(ocn) }
         do {
             let (filters, caller) = (try await Self.filters(query, request, limit: 1), try request.person())
             let (entries, list) = try await Self.table(columns, filters).page(
@@ -76,27 +79,27 @@ struct HoldingsPages: Sendable {
                 read: reader(filters, caller),
                 count: { try await numbers.count(filters, caller: caller) }
             )
-            model["list"] = list
+            display["list"] = list
             var selection = filters
             selection.limit(toCompanyOf: caller)
             if selection != filters {
-                model["ownTotal"] = try await numbers.count(selection, caller: caller).words("number").lowercased()
+                display["ownTotal"] = try await numbers.count(selection, caller: caller).words("number").lowercased()
             }
-            model["rows"] = entries.map { entry -> Model in
-                var row = request.site.rowModel(entry, now: request.now, caller: caller)
+            display["rows"] = entries.map { entry -> Display in
+                var row = request.site.rowDisplay(entry, now: request.now, caller: caller)
                 row["isTicked"] = ticked.contains(entry.record.number.description)
                 row["cells"] = columns.additional.map {
-                    ["label": HoldingsColumns.title($0), "text": columns.text($0, of: entry)] as Model
+                    ["label": HoldingsColumns.title($0), "text": columns.text($0, of: entry)] as Display
                 }
                 return row
             }
             if entries.isEmpty, let text = query["q"], case .id(let id)? = try? await request.customer(named: text) {
-                model["namedCustomer"] = "\(id)"
+                display["namedCustomer"] = "\(id)"
             }
         } catch {
-            model["problem"] = AlertModel.make(try request.explanation(of: error))
+            display["problem"] = AlertDisplay.make(try request.explanation(of: error))
         }
-        var response = request.page("holdings", title: "Numbers", model, problem: problem)
+        var response = request.page("holdings", title: "Numbers", display, problem: problem)
         columns.remember(in: &response)
         return response
     }

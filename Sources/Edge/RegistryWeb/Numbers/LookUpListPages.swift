@@ -10,20 +10,20 @@ import RegistryHTTP
 struct LookUpListPages: Sendable {
     let numbers: Numbers
 
-    static let access: PageRoute.Access = .operation(.listHoldings)
+    static let access: PageHandler.Access = .operation(.listHoldings)
     static let formLimit = 2 << 20
     /// The maximum number of rows on the page. The file has all rows.
     static let shownRows = 500
 
-    var routes: [PageRoute] {
-        [PageRoute(.post, "/lookup", Self.access, formLimit: Self.formLimit, handle: lookUp)]
+    var handlers: [PageHandler] {
+        [PageHandler(.post, "/lookup", Self.access, formLimit: Self.formLimit, handle: lookUp)]
     }
 
-    func form(_ request: PageRequest, problem: Explanation? = nil, results: Model? = nil) -> Response {
-        var model: Model = ["csv": request.form.raw("csv") ?? "", "since": request.form["since"] ?? ""]
-        model["listColumns"] = request.listColumns(after: problem)
-        if let results { model["results"] = results }
-        return request.page("look-up", title: "Look up", model, problem: problem)
+    func form(_ request: PageRequest, problem: Explanation? = nil, results: Display? = nil) -> Response {
+        var display: Display = ["csv": request.form.raw("csv") ?? "", "since": request.form["since"] ?? ""]
+        display["listColumns"] = request.listColumns(after: problem)
+        if let results { display["results"] = results }
+        return request.page("look-up", title: "Look up", display, problem: problem)
     }
 
     private func lookUp(_ request: PageRequest) async throws -> Response {
@@ -42,7 +42,7 @@ struct LookUpListPages: Sendable {
                 configuration: request.site.configuration.api
             )
             if request.form["run"] == "csv" || request.form["format"] != nil { return Self.file(rows, request) }
-            return form(request, results: Self.model(rows, request.site, saysSince: since != nil))
+            return form(request, results: Self.display(rows, request.site, saysSince: since != nil))
         } catch {
             return form(request, problem: try request.explanation(of: error))
         }
@@ -50,18 +50,18 @@ struct LookUpListPages: Sendable {
 
     // MARK: - The table
 
-    private static func model(_ rows: [LookUp.Row], _ site: Site, saysSince: Bool) -> Model {
+    private static func display(_ rows: [LookUp.Row], _ site: Site, saysSince: Bool) -> Display {
         var counts: [String: Int] = [:]
         for row in rows { counts[(try? row.result.get())?.state?.rawValue ?? "invalid", default: 0] += 1 }
         return [
-            "rows": rows.prefix(shownRows).map { model($0, site) }, "saysSince": saysSince,
+            "rows": rows.prefix(shownRows).map { display($0, site) }, "saysSince": saysSince,
             "isShortened": rows.count > shownRows, "shown": "\(shownRows)",
-            "counts": counts.sorted { $0.key < $1.key }.map { ["name": $0.key, "count": "\($0.value)"] as Model },
-            "asOf": site.timeModel(site.records.now),
+            "counts": counts.sorted { $0.key < $1.key }.map { ["name": $0.key, "count": "\($0.value)"] as Display },
+            "asOf": site.timeDisplay(site.records.now),
         ]
     }
 
-    private static func model(_ row: LookUp.Row, _ site: Site) -> Model {
+    private static func display(_ row: LookUp.Row, _ site: Site) -> Display {
         switch row.result {
         case .failure(let problem):
             return [
@@ -69,22 +69,22 @@ struct LookUpListPages: Sendable {
                 "detail": reason(problem),
             ]
         case .success(let finding):
-            var model: Model = [
-                "number": site.numberModel(finding.number), "type": finding.type?.rawValue ?? "",
+            var display: Display = [
+                "number": site.numberDisplay(finding.number), "type": finding.type?.rawValue ?? "",
                 "detail": "", "route": "", "isDisconnected": finding.disconnected == .yes,
                 "disconnected": finding.disconnected?.rawValue.replacing("-", with: " ") ?? "",
             ]
-            if let state = finding.state { model["state"] = site.stateModel(state) }
-            if let carrier = site.carrierModel(finding.ocn) { model["carrier"] = carrier }
+            if let state = finding.state { display["state"] = site.stateDisplay(state) }
+            if let carrier = site.carrierDisplay(finding.ocn) { display["carrier"] = carrier }
             if let refusal = finding.refusal {
-                model["detail"] = reason(Problem(refused: refusal))
+                display["detail"] = reason(Problem(refused: refusal))
             } else if finding.state != .available {
                 let route: NumberRoute = site.routes.route(of: finding.number)
-                model["route"] = site.lrn(of: route)
-                model["isPortable"] = finding.obstacles.isEmpty
-                model["detail"] = finding.obstacles.map { Explanation($0, site: site).title }.joined(separator: " ")
+                display["route"] = site.lrn(of: route)
+                display["isPortable"] = finding.obstacles.isEmpty
+                display["detail"] = finding.obstacles.map { Explanation($0, site: site).title }.joined(separator: " ")
             }
-            return model
+            return display
         }
     }
 

@@ -9,13 +9,14 @@ struct LookUpPages: Sendable {
     let list: LookUpListPages
     let search: SiteSearch
 
-    var routes: [PageRoute] {
-        [PageRoute(.get, "/lookup", .anybody, handle: lookUp)] + list.routes
+    var handlers: [PageHandler] {
+        [PageHandler(.get, "/lookup", .anybody, handle: lookUp)] + list.handlers
     }
 
     private func lookUp(_ request: PageRequest) async throws -> Response {
         guard let text = request.query["q"] else {
-            return PageRoute.admits(request.caller, LookUpListPages.access) ? list.form(request) : request.redirect("/")
+            return PageHandler.admits(request.caller, LookUpListPages.access)
+                ? list.form(request) : request.redirect("/")
         }
         let compact = text.filter { !" ()./".contains($0) }
         if let block = block(text) { return request.redirect("/blocks/\(block)") }
@@ -36,7 +37,7 @@ struct LookUpPages: Sendable {
             }
             // Text that names nothing else is used to search the caller's inventory or the available vanity numbers.
             if !isMeantAsNumber(text) {
-                if PageRoute.admits(request.caller, .operation(.listHoldings)), SearchText(text) != nil {
+                if PageHandler.admits(request.caller, .operation(.listHoldings)), SearchText(text) != nil {
                     return request.redirect("/numbers?q=" + text.percentEncoded)
                 }
                 if let pattern = try? NumberPattern(contains: text), !pattern.contains.isEmpty {

@@ -13,26 +13,26 @@ struct NumberActionPages: Sendable {
 
     private typealias Change = @Sendable (PageRequest, TelephoneNumber) async throws -> Versioned<NumberRecord>
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            route("allocate", .allocateNumber, "The number is yours.", allocate),
-            route("reserve", .reserveNumber, "Number reserved.") { request, number in
+            handler("allocate", .allocateNumber, "The number is yours.", allocate),
+            handler("reserve", .reserveNumber, "Number reserved.") { request, number in
                 let changes: NumberChanges = try await request.allocationChanges(only: [.customer], plan: nil)
                 return try await numbers.reserve(number, for: request.ocn("ocn"), changes: changes, request.command())
             },
-            route("administrative", .setAdministrative, "Number marked as administrative.") { request, number in
+            handler("administrative", .setAdministrative, "Number marked as administrative.") { request, number in
                 try await numbers.setAdministrative(number, for: request.ocn("ocn"), request.command())
             },
-            route("release", .releaseNumber, "Number released.") { request, number in
+            handler("release", .releaseNumber, "Number released.") { request, number in
                 try await numbers.release(number, request.command())
             },
-            route("suspend", .suspendNumber, "Number suspended.") { request, number in
+            handler("suspend", .suspendNumber, "Number suspended.") { request, number in
                 try await numbers.suspend(number, request.command())
             },
-            route("resume", .resumeNumber, "Service resumed.") { request, number in
+            handler("resume", .resumeNumber, "Service resumed.") { request, number in
                 try await numbers.resume(number, request.command())
             },
-            route("reclaim", .reclaimNumber, "Number reclaimed.") { request, number in
+            handler("reclaim", .reclaimNumber, "Number reclaimed.") { request, number in
                 let known = try await numbers.show(number, consistency: .local, caller: request.caller)
                 // A system administrator restores the number to its previous carrier.
                 // The command refuses any other carrier, so a stale record can only cause a refusal.
@@ -40,29 +40,29 @@ struct NumberActionPages: Sendable {
                 if case .held(let entry) = known, request.caller?.ocn == nil { holder = entry.record.ocn }
                 return try await numbers.reclaim(number, for: holder, request.command())
             },
-            route("intermediate", .setIntermediate, "Number marked as intermediate.") { request, number in
+            handler("intermediate", .setIntermediate, "Number marked as intermediate.") { request, number in
                 try await numbers.setIntermediate(number, delegate: request.ocn("alt_spid"), request.command())
             },
-            route("quarantine", .quarantineNumber, "Number quarantined.") { request, number in
+            handler("quarantine", .quarantineNumber, "Number quarantined.") { request, number in
                 try await numbers.quarantine(number, request.command())
             },
-            route("lock", .lockNumber, "Port lock turned on.") { request, number in
+            handler("lock", .lockNumber, "Port lock turned on.") { request, number in
                 try await numbers.lock(number, nil, request.command())
             },
-            route("unlock", .unlockNumber, "Port lock turned off.") { request, number in
+            handler("unlock", .unlockNumber, "Port lock turned off.") { request, number in
                 try await numbers.unlock(number, nil, request.command())
             },
-            PageRoute(.post, "/numbers/{number}/invite", .operation(.inviteSubscriber), handle: invite),
+            PageHandler(.post, "/numbers/{number}/invite", .operation(.inviteSubscriber), handle: invite),
         ]
     }
 
-    private func route(
+    private func handler(
         _ verb: String,
         _ operation: Numbering.Operation,
         _ done: String,
         _ change: @escaping Change
-    ) -> PageRoute {
-        PageRoute(.post, "/numbers/{number}/" + verb, .operation(operation)) { request in
+    ) -> PageHandler {
+        PageHandler(.post, "/numbers/{number}/" + verb, .operation(operation)) { request in
             let number = try request.number()
             let start = ContinuousClock.now
             return try await request.failing(on: page.showRefusal) {
@@ -90,7 +90,7 @@ struct NumberActionPages: Sendable {
             return request.page(
                 "code",
                 title: "Invitation",
-                CodeModel.make(
+                CodeDisplay.make(
                     issued,
                     request.site,
                     back: "/numbers/\(number)",
@@ -101,12 +101,12 @@ struct NumberActionPages: Sendable {
     }
 }
 
-/// The template model for a one-time code, which is either displayed once or reported as sent.
-enum CodeModel {
-    static func make(_ issued: IssuedCode, _ site: Site, back: String, for name: String) -> Model {
+/// The template display for a one-time code, which is either displayed once or reported as sent.
+enum CodeDisplay {
+    static func make(_ issued: IssuedCode, _ site: Site, back: String, for name: String) -> Display {
         [
             "code": issued.code?.text ?? "", "isShown": issued.code != nil,
-            "isDelivered": issued.isDelivered, "until": site.timeModel(issued.expiresAt),
+            "isDelivered": issued.isDelivered, "until": site.timeDisplay(issued.expiresAt),
             "back": back, "name": name,
         ]
     }

@@ -2,7 +2,7 @@ import Numbering
 import Registry
 
 /// The page of an allocated number, limited to what the visitor may see.
-struct NumberModel {
+struct NumberDisplay {
     let request: PageRequest
     let entry: Versioned<NumberRecord>
     /// The error from a form on the page.
@@ -15,24 +15,24 @@ struct NumberModel {
     private var lacksKey: Bool { site.records.refusalOfPrivateData(of: record.ocn) != nil }
     private var state: NumberState { record.effectiveState(at: request.now) }
 
-    var model: Model {
-        var model: Model = [
-            "state": site.stateModel(state, until: record.stateUntil),
+    var display: Display {
+        var display: Display = [
+            "state": site.stateDisplay(state, until: record.stateUntil),
             "version": "\(entry.version)",
-            "updated": site.timeModel(record.updatedAt),
+            "updated": site.timeDisplay(record.updatedAt),
             "isOwn": request.caller?.isServed(with: record) ?? false,
             "facts": facts, "internals": rows(of: [.originalOCN, .gusi, .id]),
-            "locks": lockModels,
+            "locks": lockDisplays,
             "hasLocks": !locks.isEmpty,
             "isPublic": request.caller == nil,
             "canChangeCustomer": request.caller?.carrier != nil && record.customer != nil,
             "hasAddress": !record.reachability.isEmpty,
         ]
-        if let carrier = site.carrierModel(record.ocn) { model["carrier"] = carrier }
-        model["isSealed"] = !sealed.isEmpty || lacksKey && record.shows(.audited, to: request.caller)
-        if let customer { model["ownCustomer"] = PortDetailsModel.customer(customer) }
-        model["showsCustomer"] = request.caller?.isCarrier(record.ocn) ?? false
-        model["noCustomer"] = record.customer == nil ? "None" : "Not readable at this node"
+        if let carrier = site.carrierDisplay(record.ocn) { display["carrier"] = carrier }
+        display["isSealed"] = !sealed.isEmpty || lacksKey && record.shows(.audited, to: request.caller)
+        if let customer { display["ownCustomer"] = PortDetailsDisplay.customer(customer) }
+        display["showsCustomer"] = request.caller?.isCarrier(record.ocn) ?? false
+        display["noCustomer"] = record.customer == nil ? "None" : "Not readable at this node"
         let route = site.routes.route(of: record)
         if route.ocn != nil, let carrier = route.carrier {
             let isShown: Bool = NumberField.reachability.isVisible(to: request.caller, in: record)
@@ -45,39 +45,39 @@ struct NumberModel {
                 case .port: "the carrier's default at the time of the port"
                 case nil: ""
                 }
-            model["route"] =
+            display["route"] =
                 [
                     "addresses": addresses.joined(separator: ", then to "), "source": source,
                     "to": site.carrier(carrier), "fails": site.routes.lacksRoute(record),
                     "lrn": site.lrn(of: route),
-                ] as Model
+                ] as Display
         }
         let zone = site.ports.calendar(of: record.number).zone
-        if let heldSince { model["since"] = ["date": zone.day(heldSince, showsYear: true)] as Model }
-        if let from = site.carrierModel(record.portedFrom) { model["portedFrom"] = from }
+        if let heldSince { display["since"] = ["date": zone.day(heldSince, showsYear: true)] as Display }
+        if let from = site.carrierDisplay(record.portedFrom) { display["portedFrom"] = from }
         if let block = site.records.tables.block(of: record.number), request.may(.listHoldings, record.resource) {
-            model["block"] = BlockPages.link(block)
+            display["block"] = BlockPages.link(block)
         }
         let actions = actions
-        model["actions"] = actions
+        display["actions"] = actions
         let canInvite = request.allows(.invite, on: entry)
-        model["canInvite"] = canInvite
-        model["hasActions"] = canInvite || !actions.isEmpty
-        if request.allows(.update, on: entry) { model["form"] = form }
-        if let porting = PortingModel(request: request, entry: entry, problem: problem).model {
-            model["porting"] = porting
+        display["canInvite"] = canInvite
+        display["hasActions"] = canInvite || !actions.isEmpty
+        if request.allows(.update, on: entry) { display["form"] = form }
+        if let porting = PortingDisplay(request: request, entry: entry, problem: problem).display {
+            display["porting"] = porting
         }
-        if let contact = ContactModel(request: request, record: record).model { model["contact"] = contact }
-        if let state = portingState { model["portingState"] = state }
+        if let contact = ContactDisplay(request: request, record: record).display { display["contact"] = contact }
+        if let state = portingState { display["portingState"] = state }
         if let certificate = record.certificate {
-            model["certificate"] =
+            display["certificate"] =
                 [
                     "status": certificate.status(at: request.now).rawValue, "fingerprint": certificate.fingerprintText,
                     "address": site.certificates.address(of: certificate, record.number) ?? "",
-                    "serial": certificate.serialNumber, "until": site.timeModel(certificate.notAfter),
-                ] as Model
+                    "serial": certificate.serialNumber, "until": site.timeDisplay(certificate.notAfter),
+                ] as Display
         }
-        return model
+        return display
     }
 
     /// When the current carrier got the number, or `nil` if a later port request has replaced that port in the record.
@@ -87,7 +87,7 @@ struct NumberModel {
     }
 
     /// The badge next to the state while a port is pending, for visitors who may see the port.
-    private var portingState: Model? {
+    private var portingState: Display? {
         guard record.showsPort(to: request.caller), let port = record.port, port.isOpen else { return nil }
         return ["name": "pending", "text": "port pending"]
     }
@@ -146,8 +146,8 @@ struct NumberModel {
         ),
     ]
 
-    private var actions: [Model] {
-        Self.all.filter { request.allows($0.offer, on: entry) }.map { action -> Model in
+    private var actions: [Display] {
+        Self.all.filter { request.allows($0.offer, on: entry) }.map { action -> Display in
             [
                 "verb": action.verb, "text": action.text, "icon": action.icon,
                 "question": request.country.reworded(action.question),
@@ -160,7 +160,7 @@ struct NumberModel {
         }
     }
 
-    private var lockModels: [Model] {
+    private var lockDisplays: [Display] {
         NumberLocks.named.filter { locks.contains($0.lock) }.map { named in
             ["name": named.name, "text": LockWords.text(named.lock)]
         }
@@ -182,23 +182,23 @@ struct NumberModel {
     }
 
     /// The one table of fields. The customer is above it instead, and its ID alone would tell a reader nothing.
-    private var facts: [Model] {
-        let name: [Model] =
+    private var facts: [Display] {
+        let name: [Display] =
             record.shows(.cnam, to: request.caller) ? [row(.cnam, record.deliveredCNAM ?? "not set")] : []
-        let custom = record.custom(shownTo: request.caller).map { value -> Model in
+        let custom = record.custom(shownTo: request.caller).map { value -> Display in
             ["label": FieldWords.label(value.key), "value": value.text, "isBuiltIn": false]
         }
         return name + rows(of: Self.fields.filter { $0 != .cnam && $0 != .customer }) + custom
     }
 
-    private func rows(of fields: [NumberField]) -> [Model] {
+    private func rows(of fields: [NumberField]) -> [Display] {
         fields.filter { $0.isVisible(to: request.caller, in: record) }.compactMap { field in
             let text = LossWords(request: request).shown(text(of: field), in: field.name)
             return text.isEmpty ? nil : row(field, text)
         }
     }
 
-    private func row(_ field: NumberField, _ text: String) -> Model {
+    private func row(_ field: NumberField, _ text: String) -> Display {
         [
             "name": field.name, "label": FieldWords.label(field.name), "value": text,
             "help": FieldWords.help(field.name), "isBuiltIn": true,
@@ -217,7 +217,7 @@ struct NumberModel {
 
     // MARK: - The form
 
-    private var form: Model {
+    private var form: Display {
         let role = request.caller?.role ?? .subscriber
         // At the owner's node, a value whose key is lost has an empty field, which is saved only if it is filled in.
         let fields = Self.fields.filter { $0.editors.include(role) && !(lacksKey && NumberField.sealable.contains($0)) }
@@ -233,7 +233,7 @@ struct NumberModel {
             fields.map { ($0.name, text(of: $0)) }
                 + custom.map { ($0.key, record.text(of: $0, shownTo: request.caller)) }
         )
-        let isRare = { (input: Model) in
+        let isRare = { (input: Display) in
             !role.isServed && (input["name"] as? String).flatMap(NumberField.init(rawValue:))?.plain?.group == .billing
         }
         let inputs =
@@ -242,15 +242,15 @@ struct NumberModel {
         return [
             "path": "/numbers/\(record.number)/update", "version": "\(entry.version)",
             "fields": inputs.filter { !isRare($0) }, "rareFields": inputs.filter(isRare),
-            "hasRareFields": inputs.contains(where: isRare), "edit": edit.model, "isCarrier": !role.isServed,
+            "hasRareFields": inputs.contains(where: isRare), "edit": edit.display, "isCarrier": !role.isServed,
             "isOpen": edit.wasSubmitted || request.query.flag("edit"), "token": request.formToken,
             "request": request.records.identifiers.requestID().text,
         ]
     }
 
-    private func input(_ name: String, _ type: FieldType?, help: String, _ edit: EditForm) -> Model {
+    private func input(_ name: String, _ type: FieldType?, help: String, _ edit: EditForm) -> Display {
         let (field, value) = (NumberField(rawValue: name), edit[name])
-        var model: Model = [
+        var display: Display = [
             "name": name, "label": FieldWords.label(name), "help": help, "isBuiltIn": field != nil,
             "value": value, "problem": problem?.field == name ? problem?.sentence ?? "" : "",
             "isInvalid": problem?.field == name,
@@ -261,14 +261,14 @@ struct NumberModel {
         if var choices = type?.choices, !choices.isEmpty {
             // Saving another field must not clear a choice that is no longer offered.
             if !value.isEmpty, !choices.contains(value) { choices.append(value) }
-            model["choices"] = Choices.model([("", "Not specified")] + choices.map { ($0, $0) }, chosen: value)
+            display["choices"] = Choices.display([("", "Not specified")] + choices.map { ($0, $0) }, chosen: value)
         } else if case .lines = type {
-            model["isLong"] = true
+            display["isLong"] = true
         } else {
-            model[field == .reachability ? "isLong" : "isShort"] = true
+            display[field == .reachability ? "isLong" : "isShort"] = true
         }
-        if model["choices"] != nil { model["isChoice"] = true }
-        return model
+        if display["choices"] != nil { display["isChoice"] = true }
+        return display
     }
 }
 

@@ -10,29 +10,29 @@ import Replication
 struct NumberPages: Sendable {
     let numbers: Numbers
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/numbers/{number}", .anybody) { request in try await show(request) },
-            PageRoute(.post, "/numbers/{number}/update", .operation(.updateNumber), handle: update),
-            PageRoute(.get, "/numbers/{number}/history", .operation(.readHistory), handle: history),
+            PageHandler(.get, "/numbers/{number}", .anybody) { request in try await show(request) },
+            PageHandler(.post, "/numbers/{number}/update", .operation(.updateNumber), handle: update),
+            PageHandler(.get, "/numbers/{number}/history", .operation(.readHistory), handle: history),
         ]
     }
 
     /// Renders the page. If `problem` is set, the page shows the error and keeps the form's values.
     func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let number = try request.number()
-        var model: Model = ["number": request.site.numberModel(number)]
+        var display: Display = ["number": request.site.numberDisplay(number)]
         request.country.reading = NationalReading(
             [request.query["typed"], try request.parameter("number")].compactMap(\.self).filter {
                 (try? request.site.configuration.api.number($0)) == number
             },
             request
         )
-        model["issued"] = request.site.configuration.placeName(number) ?? ""
+        display["issued"] = request.site.configuration.placeName(number) ?? ""
         let title = request.site.configuration.national(number)
         let consistency: Consistency = request.records.status.isQuorumReachable ? .linearizable : .local
         if let caller = request.caller, numbers.unregistered(number, for: caller) != nil {
-            model["portable"] = number.digits
+            display["portable"] = number.digits
         }
         let found: NumberStatus
         do throws(RequestFailure) {
@@ -46,30 +46,30 @@ struct NumberPages: Sendable {
             guard let refusal = error.refusal else { throw error }
             if case .rateLimited = refusal { throw error }
             let explanation = Explanation(refusal, site: request.site)
-            model["rule"] = ["title": explanation.title, "detail": explanation.detail] as Model
-            return request.page("number-available", title: title, model, problem: problem)
+            display["rule"] = ["title": explanation.title, "detail": explanation.detail] as Display
+            return request.page("number-available", title: title, display, problem: problem)
         }
         switch found {
         case .available(let available):
-            model.merge(Self.available(available, request)) { _, new in new }
-            if let caller = request.caller { model["hasHistory"] = await numbers.hasHistory(number, for: caller) }
-            return request.page("number-available", title: title, model, problem: problem)
+            display.merge(Self.available(available, request)) { _, new in new }
+            if let caller = request.caller { display["hasHistory"] = await numbers.hasHistory(number, for: caller) }
+            return request.page("number-available", title: title, display, problem: problem)
         case .held(let entry):
-            model.merge(NumberModel(request: request, entry: entry, problem: problem).model) { _, new in new }
+            display.merge(NumberDisplay(request: request, entry: entry, problem: problem).display) { _, new in new }
             if entry.record.reachability.isEmpty, request.allows(.update, on: entry) {
-                model["offer"] = await request.addressOffer(for: [number], of: entry.record.customer.map { .id($0) })
+                display["offer"] = await request.addressOffer(for: [number], of: entry.record.customer.map { .id($0) })
             }
-            model["openReversal"] = await PortReversalModel.openRequest(for: entry.record, request)
+            display["openReversal"] = await PortReversalDisplay.openRequest(for: entry.record, request)
             let boundary = request.caller?.role == .systemAdministrator ? request.caller?.enforcedBoundary : nil
-            model["otherMember"] = boundary?.otherCompany(of: entry.record.ocn) ?? ""
+            display["otherMember"] = boundary?.otherCompany(of: entry.record.ocn) ?? ""
             if request.may(.readHistory, entry.record.resource), let caller = request.caller,
                 let history = try? await numbers.history(of: number, caller: caller)
             {
-                model["history"] = HistoryModel.make(ofNumber: history, request, limit: 12)
-                model["hasMoreHistory"] = history.entries.count > 12
-                model["chain"] = HistoryModel.chain(history)
+                display["history"] = HistoryDisplay.make(ofNumber: history, request, limit: 12)
+                display["hasMoreHistory"] = history.entries.count > 12
+                display["chain"] = HistoryDisplay.chain(history)
             }
-            return request.page("number", title: title, model, problem: problem)
+            return request.page("number", title: title, display, problem: problem)
         }
     }
 
@@ -80,25 +80,25 @@ struct NumberPages: Sendable {
         return try await show(request, problem: problem)
     }
 
-    private static func available(_ available: AvailableNumber, _ request: PageRequest) -> Model {
+    private static func available(_ available: AvailableNumber, _ request: PageRequest) -> Display {
         let holder = available.blockHolder
         let caller = request.caller
-        var model: Model = [
-            "isAvailable": true, "state": request.site.stateModel(.available), "version": "\(available.version)",
+        var display: Display = [
+            "isAvailable": true, "state": request.site.stateDisplay(.available), "version": "\(available.version)",
             "canTake": request.allowsAllocating(available.number),
             "isAdministrator": caller?.role == .systemAdministrator,
             "ocn": request.form["ocn"] ?? holder?.description ?? "", "cnam": request.form["cnam"] ?? "",
             "zip": request.form["location_zip"] ?? "", "isPublic": caller == nil,
-            "types": Choices.model(LineType.self, chosen: request.form["type"]),
+            "types": Choices.display(LineType.self, chosen: request.form["type"]),
             "mail": request.form["mail"] ?? "",
             "canSubscribe": caller == nil
                 && request.site.configuration.registrar.map { holder == nil || holder == $0 } ?? false,
         ]
         if let registrar = request.site.configuration.registrar {
-            model["registrar"] = request.site.carrierModel(registrar)
+            display["registrar"] = request.site.carrierDisplay(registrar)
         }
-        if let holder { model["blockHolder"] = request.site.carrierModel(holder) }
-        return model
+        if let holder { display["blockHolder"] = request.site.carrierDisplay(holder) }
+        return display
     }
 
     // MARK: - Editing
@@ -142,9 +142,9 @@ struct NumberPages: Sendable {
             "history",
             title: "History of " + request.site.configuration.national(number),
             [
-                "number": request.site.numberModel(number),
-                "history": HistoryModel.make(ofNumber: history, request, limit: .max),
-                "chain": HistoryModel.chain(history),
+                "number": request.site.numberDisplay(number),
+                "history": HistoryDisplay.make(ofNumber: history, request, limit: .max),
+                "chain": HistoryDisplay.chain(history),
             ]
         )
     }

@@ -16,7 +16,7 @@ extension Site {
     /// The rows of the `outcome-table` partial. Consecutive numbers with the same outcome share a row.
     ///
     /// A row whose numbers are the visitor's (`isListed`) links to them in Numbers, where they can be changed together.
-    func folded(_ rows: [OutcomeRow]) -> [Model] {
+    func folded(_ rows: [OutcomeRow]) -> [Display] {
         var folded: [(run: ClosedRange<TelephoneNumber>, row: OutcomeRow)] = []
         for row in rows {
             if let (run, last) = folded.last, run.upperBound.advanced(by: 1) == row.number,
@@ -34,7 +34,7 @@ extension Site {
                 "text": words(run), "href": count == 1 ? "/numbers/\(row.number)" : list,
                 "size": count == 1 ? "" : CountWords.counted(count, "number"),
                 "outcome": row.outcome, "class": row.tag, "detail": row.detail,
-                "changes": row.changes.map { $0 as Model },
+                "changes": row.changes.map { $0 as Display },
             ]
         }
     }
@@ -50,7 +50,7 @@ struct OutcomeRow {
     var isListed = false
 
     /// The row for an entry that is no number.
-    static func invalid(_ text: String, _ detail: String) -> Model {
+    static func invalid(_ text: String, _ detail: String) -> Display {
         [
             "text": text, "href": "", "size": "", "outcome": "invalid", "class": "tag-bad", "detail": detail,
             "changes": "",

@@ -11,23 +11,23 @@ struct OwnNumbersPages: Sendable {
     let ports: Ports
     let orderPages: OrderPages
 
-    private static let operations: [Order.Operation] = [.lock, .unlock]
+    private static let operations: [JobSpec.Operation] = [.lock, .unlock]
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/my-numbers", .operation(.listOwnNumbers)) { request in try await list(request) },
-            PageRoute(.get, "/my-numbers/export", .operation(.listOwnNumbers), handle: export),
-            PageRoute(.post, "/my-numbers/pin", .operation(.listOwnNumbers), handle: setPIN),
-            PageRoute(.post, "/my-numbers/actions", .operation(.listOwnNumbers), handle: act),
-            PageRoute(.post, "/my-numbers/stop", .operation(.listOwnNumbers), handle: stop),
-            PageRoute(.post, "/my-numbers/lock", .operation(.listOwnNumbers)) { try await setLocks($0, to: true) },
-            PageRoute(.post, "/my-numbers/unlock", .operation(.listOwnNumbers)) { try await setLocks($0, to: false) },
+            PageHandler(.get, "/my-numbers", .operation(.listOwnNumbers)) { request in try await list(request) },
+            PageHandler(.get, "/my-numbers/export", .operation(.listOwnNumbers), handle: export),
+            PageHandler(.post, "/my-numbers/pin", .operation(.listOwnNumbers), handle: setPIN),
+            PageHandler(.post, "/my-numbers/actions", .operation(.listOwnNumbers), handle: act),
+            PageHandler(.post, "/my-numbers/stop", .operation(.listOwnNumbers), handle: stop),
+            PageHandler(.post, "/my-numbers/lock", .operation(.listOwnNumbers)) { try await setLocks($0, to: true) },
+            PageHandler(.post, "/my-numbers/unlock", .operation(.listOwnNumbers)) { try await setLocks($0, to: false) },
         ]
     }
 
     // MARK: - The list
 
-    private func list(_ request: PageRequest, problem: Explanation? = nil, results: Model? = nil) async throws
+    private func list(_ request: PageRequest, problem: Explanation? = nil, results: Display? = nil) async throws
         -> Response
     {
         let values = request.query
@@ -46,26 +46,27 @@ struct OwnNumbersPages: Sendable {
                 try await filteredPage(request)
             }
         let ticked = Set(request.form.all("number"))
-        var model: Model = [
+        var display: Display = [
             "q": values["q"] ?? "", "isFiltered": values["q"] != nil,
             "isReview": reviewed != nil,
-            "rows": entries.map { entry -> Model in
-                var row = request.site.rowModel(entry, now: request.now, caller: request.caller)
+            "rows": entries.map { entry -> Display in
+                var row = request.site.rowDisplay(entry, now: request.now, caller: request.caller)
                 row["isTicked"] = ticked.contains(entry.record.number.description)
                 row["isLocked"] = !entry.record.locks.isDisjoint(with: NumberRecord.portLocks)
                 return row
             },
-            "operations": Order.Operation.menu(Self.operations, chosen: nil),
+            "operations": JobSpec.Operation.menu(Self.operations, chosen: nil),
             "pinDays": "\(ports.policy.following(request.country.plan, for: nil).pinDays)", "back": "/my-numbers",
         ]
-        model["list"] = list.merging(["csv": "/my-numbers/export?format=csv", "xlsx": "/my-numbers/export?format=xlsx"])
-        { $1 }
-        if let ocn = request.caller?.ocn { model["carrier"] = request.site.carrierModel(ocn) }
+        display["list"] = list.merging([
+            "csv": "/my-numbers/export?format=csv", "xlsx": "/my-numbers/export?format=xlsx",
+        ]) { $1 }
+        if let ocn = request.caller?.ocn { display["carrier"] = request.site.carrierDisplay(ocn) }
         if let overview {
-            model.merge(CustomerOverviewModel.make(overview, only: reviewed, request.site)) { _, new in new }
+            display.merge(CustomerOverviewDisplay.make(overview, only: reviewed, request.site)) { _, new in new }
         }
-        if let results { model["results"] = results }
-        return request.page("my-numbers", title: "My numbers", model, problem: problem)
+        if let results { display["results"] = results }
+        return request.page("my-numbers", title: "My numbers", display, problem: problem)
     }
 
     private typealias Table = SortedList<Versioned<NumberRecord>>
@@ -89,7 +90,9 @@ struct OwnNumbersPages: Sendable {
     }
 
     /// One page of the numbers that match the filter.
-    private func filteredPage(_ request: PageRequest) async throws -> (items: [Versioned<NumberRecord>], model: Model) {
+    private func filteredPage(_ request: PageRequest) async throws -> (
+        items: [Versioned<NumberRecord>], display: Display
+    ) {
         var query = HoldingsQuery(limit: 1)
         query.text = try request.query.read("q", "must be at most 100 characters, with a letter or digit") {
             SearchText($0)
@@ -105,7 +108,7 @@ struct OwnNumbersPages: Sendable {
 
     /// One page of the numbers of a pending port.
     private func page(of all: [TelephoneNumber], _ request: PageRequest) async throws -> (
-        items: [Versioned<NumberRecord>], model: Model
+        items: [Versioned<NumberRecord>], display: Display
     ) {
         let read: Table.Reader = { cursor, limit, _ in
             let rest = all.drop { number in cursor.map { number.digits <= $0 } ?? false }
@@ -153,7 +156,7 @@ struct OwnNumbersPages: Sendable {
     private func stop(_ request: PageRequest) async throws -> Response {
         try await request.failing(on: { try await list($0, problem: $1) }) {
             guard let port = request.form["port"] else { throw Self.portNotFound }
-            let results: [OrderReport.Result]
+            let results: [JobReport.Result]
             do {
                 results = try await ports.stopPorts(of: Self.customer(request), portID: port, request.command())
             } catch RequestFailure.rejected(.notFound) {
@@ -162,7 +165,7 @@ struct OwnNumbersPages: Sendable {
             return try await report(results, request) { count in
                 count == 0
                     ? "This port had already ended. Your numbers stay with your carrier."
-                    : "Stopped the port of \(CustomerOverviewModel.numbers(count))."
+                    : "Stopped the port of \(CustomerOverviewDisplay.numbers(count))."
             }
         }
     }
@@ -179,7 +182,7 @@ struct OwnNumbersPages: Sendable {
         try await request.failing(on: { try await list($0, problem: $1) }) {
             let results = try await ports.setLocks(of: Self.customer(request), isLocked: isLocked, request.command())
             return try await report(results, request) { count in
-                "Your port lock is now \(isLocked ? "on" : "off") for \(CustomerOverviewModel.numbers(count))."
+                "Your port lock is now \(isLocked ? "on" : "off") for \(CustomerOverviewDisplay.numbers(count))."
             }
         }
     }
@@ -187,18 +190,18 @@ struct OwnNumbersPages: Sendable {
     /// Returns to the list with a notice if the action succeeded for every number. If the action failed for some
     /// numbers, shows the failures.
     private func report(
-        _ results: [OrderReport.Result],
+        _ results: [JobReport.Result],
         _ request: PageRequest,
         notice: (_ count: Int) -> String
     ) async throws -> Response {
         let failures = results.filter { !$0.isDone }
         guard !failures.isEmpty else { return request.redirect("/my-numbers", notice: notice(results.count)) }
         let counts = [("done", results.count - failures.count), ("not done", failures.count)]
-        let model: Model = [
-            "counts": counts.map { ["name": $0.0, "count": ProgressText.grouped($0.1)] as Model },
+        let display: Display = [
+            "counts": counts.map { ["name": $0.0, "count": ProgressText.grouped($0.1)] as Display },
             "rows": request.site.folded(failures.prefix(100).map { OrderPages.row($0, isDryRun: false, request.site) }),
         ]
-        return try await list(request, results: model)
+        return try await list(request, results: display)
     }
 
     // MARK: - Selected numbers
@@ -222,7 +225,7 @@ struct OwnNumbersPages: Sendable {
             guard let picked = try Self.picked(request) else {
                 throw Explanation.field("number", "must be selected in the list")
             }
-            let order = Order(
+            let order = JobSpec(
                 operation: operation,
                 selection: .numbers(picked),
                 isDryRun: request.form["run"] != "real"
@@ -242,7 +245,7 @@ enum CustomerPINPage {
             [
                 "pin": issued.pin?.text ?? "", "isShown": issued.pin != nil, "back": back,
                 "count": "\(issued.results.count - without.count)", "hasNone": issued.results.count == without.count,
-                "expires": request.site.timeModel(issued.expiresAt), "hasWithout": !without.isEmpty,
+                "expires": request.site.timeDisplay(issued.expiresAt), "hasWithout": !without.isEmpty,
                 "withoutCount": "\(without.count)",
                 "rows": request.site.folded(
                     without.prefix(100).map { OrderPages.row($0, isDryRun: false, request.site) }

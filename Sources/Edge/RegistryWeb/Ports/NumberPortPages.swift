@@ -12,11 +12,11 @@ struct NumberPortPages: Sendable {
 
     private static let root = "/numbers/{number}"
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.post, Self.root + "/pin", .operation(.setPIN), handle: setPIN),
-            PageRoute(.post, Self.root + "/pin/clear", .operation(.clearPIN), handle: clearPIN),
-            PageRoute(.post, Self.root + "/port/hand-over", .operation(.handOverNumber), handle: handOver),
+            PageHandler(.post, Self.root + "/pin", .operation(.setPIN), handle: setPIN),
+            PageHandler(.post, Self.root + "/pin/clear", .operation(.clearPIN), handle: clearPIN),
+            PageHandler(.post, Self.root + "/port/hand-over", .operation(.handOverNumber), handle: handOver),
         ]
     }
 
@@ -36,9 +36,9 @@ struct NumberPortPages: Sendable {
                 "pin",
                 title: "Porting \(PageCountry.pin)",
                 [
-                    "number": request.site.numberModel(number), "pin": issued.pin?.text ?? "",
+                    "number": request.site.numberDisplay(number), "pin": issued.pin?.text ?? "",
                     "isShown": issued.pin != nil, "isChosen": issued.kind == .chosen,
-                    "expires": request.site.timeModel(issued.expiresAt),
+                    "expires": request.site.timeDisplay(issued.expiresAt),
                     "coolingHours": issued.cooling > 0 ? "\(issued.cooling / 3_600_000)" : "",
                 ]
             )

@@ -13,10 +13,10 @@ struct PortAction {
     var question: String = ""
     var fields: KeyValuePairs<String, String> = [:]
 
-    var model: Model {
+    var display: Display {
         [
             "label": label, "action": path, "style": style.rawValue, "question": question,
-            "fields": fields.map { ["name": $0.key, "value": $0.value] as Model },
+            "fields": fields.map { ["name": $0.key, "value": $0.value] as Display },
         ]
     }
 }

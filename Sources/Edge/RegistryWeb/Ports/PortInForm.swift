@@ -100,18 +100,18 @@ struct PortInForm {
         return code.finalize().prefix(12).map { String($0, radix: 16) }.joined(separator: "-")
     }
 
-    /// The model of the `port-in-form` partial, without the list and the PINs.
-    static func model(_ form: FormValues, _ request: PageRequest) -> Model {
-        var model = PortDetailsModel.fields(form)
+    /// The display of the `port-in-form` partial, without the list and the PINs.
+    static func display(_ form: FormValues, _ request: PageRequest) -> Display {
+        var display = PortDetailsDisplay.fields(form)
         for name in ["due", "ocn", "reference", "remarks", "customerReference"] {
-            model[name] = form.raw(name) ?? ""
+            display[name] = form.raw(name) ?? ""
         }
-        model["hasOptions"] = ["reference", "remarks", "complex"].contains { form[$0] != nil }
-        (model["isComplex"], model["addCustomer"]) = (form.flag("complex"), form.flag("addCustomer"))
-        (model["needsOCN"], model["isServed"]) = (request.caller?.carrier == nil, request.caller?.role.isServed)
-        model["limit"] = ProgressText.grouped(PortRecord.maximumCount)
-        model["draftOwner"] = request.caller?.actor ?? ""
-        model["checked"] = ""
-        return model
+        display["hasOptions"] = ["reference", "remarks", "complex"].contains { form[$0] != nil }
+        (display["isComplex"], display["addCustomer"]) = (form.flag("complex"), form.flag("addCustomer"))
+        (display["needsOCN"], display["isServed"]) = (request.caller?.carrier == nil, request.caller?.role.isServed)
+        display["limit"] = ProgressText.grouped(PortRecord.maximumCount)
+        display["draftOwner"] = request.caller?.actor ?? ""
+        display["checked"] = ""
+        return display
     }
 }

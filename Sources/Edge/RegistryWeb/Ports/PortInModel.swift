@@ -5,7 +5,7 @@ import Registry
 import RegistryHTTP
 
 /// Says what a port-in does with each group of its numbers.
-struct PortInModel {
+struct PortInDisplay {
     let plan: PortInPlan
     let form: PortInForm
     let request: PageRequest
@@ -13,7 +13,7 @@ struct PortInModel {
     private var site: Site { request.site }
     private var leftOut: Int { plan.obstacles.count + form.list.unread.count }
 
-    func model(isSubmitted: Bool) -> Model {
+    func display(isSubmitted: Bool) -> Display {
         let good = plan.groups.filter { isSubmitted ? $0.isPlaced : $0.stage != nil }
         let size = PortWords.count(good.reduce(0) { $0 + $1.numbers.count })
         let obstructed = plan.obstacles.sorted { $0.key < $1.key }.map { number, obstacles in
@@ -28,16 +28,16 @@ struct PortInModel {
         let rows =
             form.list.unread.map { OutcomeRow.invalid($0.text, Explanation($0.problem).sentence) }
             + site.folded(obstructed)
-        let results: Model = [
+        let results: Display = [
             "heading": isSubmitted ? "\(size) submitted" : "\(size) can be ported", "size": size,
             "isSubmitted": isSubmitted,
-            "groups": plan.groups.map(model(of:)), "gainer": site.company(plan.gaining).asSentence,
+            "groups": plan.groups.map(display(of:)), "gainer": site.company(plan.gaining).asSentence,
             "unusedColumns": form.unusedColumns, "hasReadings": !isSubmitted && !form.readings.isEmpty,
-            "readings": form.readings.map(\.model),
+            "readings": form.readings.map(\.display),
             "newCustomer": plan.newCustomer?.label ?? "",
             "run": isSubmitted || !plan.canBePlaced ? "" : leftOut > 0 ? "rest" : "checked",
             "leftOut": leftOut > 0 ? PortWords.count(leftOut) : "",
-            "rows": Array(rows.prefix(PortOrderNumbersModel.rowLimit)),
+            "rows": Array(rows.prefix(PortOrderNumbersDisplay.rowLimit)),
         ]
         return ["results": results, "isFinished": isSubmitted && good.count == plan.groups.count]
     }
@@ -60,11 +60,11 @@ struct PortInModel {
 
     func path(of group: PortInPlan.Group) -> String {
         guard case .placed(let port) = group.stage else { return "" }
-        let hasPage: Bool = port.state.isOpen && PageRoute.admits(request.caller, .operation(.listPorts))
+        let hasPage: Bool = port.state.isOpen && PageHandler.admits(request.caller, .operation(.listPorts))
         return hasPage || !port.isInNumber ? port.address.path : "/numbers/\(group.numbers[0])"
     }
 
-    private func model(of group: PortInPlan.Group) -> Model {
+    private func display(of group: PortInPlan.Group) -> Display {
         let problem = problem(of: group)
         let lrns = group.routingNumbers.prefix(3).map { request.country.written(lrn: $0) }.joined(separator: ", ")
         let hasAddress: Bool = group.numbers.contains {
@@ -79,11 +79,11 @@ struct PortInModel {
             "ranges": site.ranges(group.numbers, limit: 20), "href": path(of: group),
             "failure": problem.map { $0.sentence + ($0.isUnknown || group.hasWrongPIN ? " " + $0.advice : "") } ?? "",
             "outlook": outlook(of: group),
-            "csr": PortDetailsModel.facts(form.portIn.rows.isEmpty ? .none : group.draft.details),
+            "csr": PortDetailsDisplay.facts(form.portIn.rows.isEmpty ? .none : group.draft.details),
             "calls": group.numbers.isEmpty
                 ? "" : "Calls then go to \(site.company(plan.gaining))\(first)\(through)".asSentence,
             "warnings": (PortWarning.all(of: group).map { site.readable($0.detail) } + anonymity(of: group)).map {
-                ["text": $0] as Model
+                ["text": $0] as Display
             },
             "routingFacts": PortRoutingForm(request: request).facts(group.routing, of: group.numbers),
         ]

@@ -36,7 +36,7 @@ struct PortInPINs {
     }
 
     /// The template's values. A PIN that was refused is not kept, so that a second click doesn't count it again.
-    func model(refused: [PINText], isCommonRefused: Bool) async -> Model {
+    func display(refused: [PINText], isCommonRefused: Bool) async -> Display {
         let kept = ([isCommonRefused ? "" : common ?? ""] + list.pins).map {
             guard let pin = try? PINText($0), request.site.ports.refusal(ofForm: pin) == nil else { return "" }
             return refused.contains(pin) ? "" : $0

@@ -11,11 +11,11 @@ struct PortInPages: Sendable {
 
     static let path = "/ports/new"
 
-    var routes: [PageRoute] {
-        let access = PageRoute.Access.operation(.requestPort)
+    var handlers: [PageHandler] {
+        let access = PageHandler.Access.operation(.requestPort)
         return [
-            PageRoute(.get, Self.path, access) { request in await page(request, PortInPINs(request)) },
-            PageRoute(.post, Self.path, access, formLimit: PortStepPages.formLimit, handle: submit),
+            PageHandler(.get, Self.path, access) { request in await page(request, PortInPINs(request)) },
+            PageHandler(.post, Self.path, access, formLimit: PortStepPages.formLimit, handle: submit),
         ]
     }
 
@@ -36,14 +36,14 @@ struct PortInPages: Sendable {
                 plan = try await portOrders.portIns.place(plan, command)
                 request.site.portQueue.noteChange(by: command.caller)
             }
-            let shown = PortInModel(plan: plan, form: form, request: request)
+            let shown = PortInDisplay(plan: plan, form: form, request: request)
             if let problem = shown.onlyProblem { return await page(request, pins, plan, problem: problem) }
             if isSubmitted, plan.groups.count == 1, plan.groups[0].isPlaced {
                 return request.redirect(shown.path(of: plan.groups[0]), notice: shown.notice)
             }
-            var model = shown.model(isSubmitted: isSubmitted)
-            (model["wasEdited"], model["checked"]) = (wasEdited, fingerprint)
-            return await page(request, pins, plan, model)
+            var display = shown.display(isSubmitted: isSubmitted)
+            (display["wasEdited"], display["checked"]) = (wasEdited, fingerprint)
+            return await page(request, pins, plan, display)
         }
     }
 
@@ -51,27 +51,30 @@ struct PortInPages: Sendable {
         _ request: PageRequest,
         _ pins: PortInPINs,
         _ plan: PortInPlan? = nil,
-        _ more: Model = [:],
+        _ more: Display = [:],
         problem: Explanation? = nil
     ) async -> Response {
         let own = request.caller?.role == .subscriber ? request.caller?.number : nil
         let number = own ?? request.query["number"].flatMap { try? request.site.configuration.api.number($0) }
         request.country.follow(number: number)
         let refused = (plan?.groups ?? []).filter(\.hasWrongPIN).compactMap(\.draft.pin)
-        var model = PortInForm.model(request.form, request).merging(more) { $1 }
-        model.merge(
-            await pins.model(refused: refused, isCommonRefused: problem?.code == Refusal.wrongPIN(attemptsLeft: 0).code)
+        var display = PortInForm.display(request.form, request).merging(more) { $1 }
+        display.merge(
+            await pins.display(
+                refused: refused,
+                isCommonRefused: problem?.code == Refusal.wrongPIN(attemptsLeft: 0).code
+            )
         ) { $1 }
-        if let number { (model["csv"], model["hasNumber"]) = (number.description, true) }
-        model["listColumns"] = request.listColumns(of: pins.list.text, after: problem)
-        model["routingForm"] = PortRoutingForm(request: request).model(request.form)
-        model["accounts"] = Self.accounts(plan, request)
+        if let number { (display["csv"], display["hasNumber"]) = (number.description, true) }
+        display["listColumns"] = request.listColumns(of: pins.list.text, after: problem)
+        display["routingForm"] = PortRoutingForm(request: request).display(request.form)
+        display["accounts"] = Self.accounts(plan, request)
         let title = request.caller?.role.isServed == true ? "Port to another carrier" : "Port in"
-        return request.page("port-in", title: title, model, problem: problem)
+        return request.page("port-in", title: title, display, problem: problem)
     }
 
     /// Once there are several losing carriers, each has its own field for the account number.
-    private static func accounts(_ plan: PortInPlan?, _ request: PageRequest) -> Model? {
+    private static func accounts(_ plan: PortInPlan?, _ request: PageRequest) -> Display? {
         var accounts = PortInForm.accounts(request.form)
         let asked = (plan?.groups ?? []).filter { $0.draft.pin == nil && !$0.hasOwnAccount }.compactMap { group in
             group.losing.map { ($0, group.draft.details.accountNumber) }
@@ -82,7 +85,7 @@ struct PortInPages: Sendable {
         {
             accounts = Dictionary(asked) { $1 }
         }
-        let fields = accounts.sorted { $0.key < $1.key }.map { ocn, text -> Model in
+        let fields = accounts.sorted { $0.key < $1.key }.map { ocn, text -> Display in
             [
                 "name": PortInForm.accountPrefix + ocn.description, "company": request.site.company(ocn),
                 "value": text ?? "",

@@ -2,11 +2,11 @@ import Numbering
 import Registry
 
 /// The main steps on a port's page: approving, objecting, stopping, resuming and *Port now*.
-extension PortModel {
-    func answers(to verdict: PortVerdict?, at version: UInt64) -> Model {
+extension PortDisplay {
+    func answers(to verdict: PortVerdict?, at version: UInt64) -> Display {
         let canApprove: Bool = (!port.asked.isEmpty || port.state == .conflict) && allows(.approve())
         let suggested =
-            port.count == 1 ? nil : verdict.flatMap { PortVerdictModel.answer($0, port, due: clock(port.dueAt)) }
+            port.count == 1 ? nil : verdict.flatMap { PortVerdictDisplay.answer($0, port, due: clock(port.dueAt)) }
         let doubt = verdict.flatMap { $0.result.isMismatch || $0.groups.count > 1 ? $0.summary + " " : nil } ?? ""
         let approvalDue: String = clock(port.proposedDueAt ?? port.dueAt)
         let approval = PortAction(
@@ -28,8 +28,8 @@ extension PortModel {
         let samples: [TelephoneNumber] = [port.asked.first, port.agreed.first].compactMap(\.self)
         let causes = PortCause.allCases.filter { cause in samples.contains { refusal(.reject(cause), [$0]) == nil } }
         let isPicking: Bool = request.form.flag(PortStepPages.pickingField)
-        var model: Model = [
-            "actions": actions.compactMap { $0?.model }, "doubt": doubt, "suggested": suggested != nil,
+        var display: Display = [
+            "actions": actions.compactMap { $0?.display }, "doubt": doubt, "suggested": suggested != nil,
             "approvalDue": approvalDue, "canApprove": canApprove, "canReject": !causes.isEmpty,
             "canCancel": cancellation != nil, "causes": choices(causes), "isPicking": isPicking,
             "isAll": isPicking && request.form.flag("all"),
@@ -37,11 +37,11 @@ extension PortModel {
             "pickText": canApprove ? "Other answer" : causes.isEmpty ? "Remove numbers" : "Reject numbers",
             "typedRemarks": request.form["remarks"] ?? "",
         ]
-        model["objection"] = objection(rejecting: port.count == 1 ? causes : [])
+        display["objection"] = objection(rejecting: port.count == 1 ? causes : [])
         if port.state == .conflict, case .portTooEarly(let until) = refusal(.resubmit(), nil) {
-            model["resubmitFrom"] = clock(until)
+            display["resubmitFrom"] = clock(until)
         }
-        return model
+        return display
     }
 
     /// The gaining carrier's main step on the agreed day.
@@ -59,16 +59,16 @@ extension PortModel {
 
     /// The form that rejects or disputes the whole port. A cause that fits both steps is offered for the one that suits the
     /// port: a rejection before the approval, a dispute after it.
-    private func objection(rejecting causes: [PortCause]) -> Model? {
+    private func objection(rejecting causes: [PortCause]) -> Display? {
         let dispute = PortCause.allCases.filter {
             allows(.dispute($0)) && (port.state != .requested || !causes.contains($0))
         }
         let steps = [("reject", causes.filter { !dispute.contains($0) }), ("dispute", dispute)].filter { !$0.1.isEmpty }
-            .map { ["verb": $0, "label": $0.capitalizedFirst + " port", "causes": choices($1)] as Model }
+            .map { ["verb": $0, "label": $0.capitalizedFirst + " port", "causes": choices($1)] as Display }
         return steps.first?.merging(["objections": steps]) { $1 }
     }
 
-    private func choices(_ causes: [PortCause]) -> [Model] {
-        Choices.model(causes.map { ($0.rawValue, PortWords.cause($0)) }, chosen: request.form["cause"])
+    private func choices(_ causes: [PortCause]) -> [Display] {
+        Choices.display(causes.map { ($0.rawValue, PortWords.cause($0)) }, chosen: request.form["cause"])
     }
 }

@@ -1,35 +1,35 @@
 import Numbering
 import Registry
 
-extension PortModel {
+extension PortDisplay {
     /// The port on its number's page, which is all that an owner sees of it. There, a port can only be stopped.
-    func card(of record: NumberRecord) -> Model {
-        var card: Model = model
-        let hasDesk: Bool = PageRoute.admits(request.caller, .operation(.listPorts))
+    func card(of record: NumberRecord) -> Display {
+        var card: Display = display
+        let hasDesk: Bool = PageHandler.admits(request.caller, .operation(.listPorts))
         (card["deskPath"], card["isInOrder"]) = (hasDesk ? port.address.path : "", !port.isInNumber)
         card["needsDesk"] = allows(.approve()) || port.needsCorrection && allows(.resubmit())
-        (card["steps"], card["actions"]) = (record.port.map(steps) ?? [], [cancellation?.model].compactMap(\.self))
-        card["csr"] = PortDetailsModel.facts(port.details)
+        (card["steps"], card["actions"]) = (record.port.map(steps) ?? [], [cancellation?.display].compactMap(\.self))
+        card["csr"] = PortDetailsDisplay.facts(port.details)
         card["reversePath"] = reversePath(of: record)
         return card
     }
 
     func reversePath(of record: NumberRecord) -> String? {
         guard record.ocn == port.gaining else { return nil }
-        return PortReversalModel.requestPath(CompletedPort(record.port), of: address, request)
+        return PortReversalDisplay.requestPath(CompletedPort(record.port), of: address, request)
     }
 
     /// The past and upcoming steps, in order.
-    private func steps(of stored: NumberPort) -> [Model] {
-        func step(_ kind: String, _ text: String, _ time: Timestamp) -> Model {
+    private func steps(of stored: NumberPort) -> [Display] {
+        func step(_ kind: String, _ text: String, _ time: Timestamp) -> Display {
             let isAhead = kind == "next" || kind == "later"
             return [
-                "kind": kind, "stepText": text, "at": site.timeModel(isAhead ? port.shown(time, in: zone) : time),
+                "kind": kind, "stepText": text, "at": site.timeDisplay(isAhead ? port.shown(time, in: zone) : time),
                 "clock": isAhead ? clock(time) : "",
             ]
         }
         let request: String = "Requested \(stored.hasPIN ? "with a valid" : "without a") \(PageCountry.pin)"
-        var steps: [Model] = [step("done", request, stored.requestedAt)]
+        var steps: [Display] = [step("done", request, stored.requestedAt)]
         if let time = stored.approvedAt {
             steps.append(step("done", time == stored.silenceAt ? "Auto-approved" : "Approved", time))
         }

@@ -2,23 +2,23 @@ import Numbering
 import Registry
 
 /// The forms of a port's page that work the port out: dates, corrections, routing, remarks and resubmissions.
-extension PortModel {
-    func forms(problem: Explanation?) -> Model {
+extension PortDisplay {
+    func forms(problem: Explanation?) -> Display {
         let policy: PortingPolicy = site.ports.policy.following(site.ports.calendar(of: port))
-        var model: Model = [
-            "due": clock(port.dueAt), "dueTime": site.timeModel(port.shown(port.dueAt, in: zone)),
+        var display: Display = [
+            "due": clock(port.dueAt), "dueTime": site.timeDisplay(port.shown(port.dueAt, in: zone)),
             "hasApproval": port.pin == nil && !port.agreed.isEmpty, "zone": zone.longName, "isLosing": isLosing,
             // A visitor who can choose any other due date can also postpone by a minute.
             "canMove": allows(.move(to: port.dueAt.adding(milliseconds: 60_000))), "dueValue": dueValue,
             "latestDays": CountWords.counted(port.isSimple ? policy.simpleDays : policy.otherDays, "business day"),
             "canRemark": allows(.remark("?")), "typedRemark": request.form.raw("text") ?? "",
         ]
-        model["proposal"] = proposal
-        model["otherDesk"] = otherDesk
-        model["detailsChange"] = detailsChange
+        display["proposal"] = proposal
+        display["otherDesk"] = otherDesk
+        display["detailsChange"] = detailsChange
 
         if allows(.route(.none)),
-            var form = PortRoutingForm(request: request).model(
+            var form = PortRoutingForm(request: request).display(
                 to: port.gaining,
                 request.form,
                 otherwise: port.routing.common,
@@ -27,13 +27,13 @@ extension PortModel {
         {
             form["takesRows"] = !port.isInNumber
             if isAnswer(to: "routing") { form["isUnfolded"] = true }
-            model["routingChange"] = form.merging(list(of: ["routing"], problem)) { $1 }
+            display["routingChange"] = form.merging(list(of: ["routing"], problem)) { $1 }
         }
-        return model.merging(list(of: ["approve", "reject", "cancel"], problem)) { $1 }
+        return display.merging(list(of: ["approve", "reject", "cancel"], problem)) { $1 }
     }
 
     /// The form that resumes a disputed port, or requests numbers again. `failed` are those that await a correction.
-    func resubmission(of failed: [TelephoneNumber], problem: Explanation?) -> Model? {
+    func resubmission(of failed: [TelephoneNumber], problem: Explanation?) -> Display? {
         // Numbers that failed for different reasons need different corrections, so the most common reason comes first.
         let groups = Dictionary(grouping: port.removals) { "\($0.state) \($0.cause?.rawValue ?? "")" }.sorted {
             $0.key < $1.key
@@ -46,7 +46,7 @@ extension PortModel {
             ? refusal(.resubmit(), nil) : site.ports.policy.refusal(ofResubmitting: port, at: request.now)
         let canDismiss: Bool = port.needsCorrection && !failed.isEmpty
         guard obstacle == nil || canDismiss, request.may(.resubmitPort, .init(ocn: port.gaining)) else { return nil }
-        var form: Model = PortDetailsModel.fields(request.form, otherwise: port.details)
+        var form: Display = PortDetailsDisplay.fields(request.form, otherwise: port.details)
         form["obstacle"] = obstacle.map { Explanation($0, site: site).title } ?? ""
         (form["canDismiss"], form["isUnfolded"]) = (canDismiss, !port.isDismissed || isAnswer(to: "resubmit"))
         form["wasStopped"] = port.removals.contains {
@@ -61,7 +61,7 @@ extension PortModel {
         }
         // A port that is resumed has a form of its own for the routing.
         if !numbers.isEmpty {
-            form["routingForm"] = PortRoutingForm(request: request).model(
+            form["routingForm"] = PortRoutingForm(request: request).display(
                 to: port.gaining,
                 request.form,
                 otherwise: port.routing.common
@@ -75,7 +75,8 @@ extension PortModel {
     private func isAnswer(to verb: String) -> Bool { request.ownAddress.hasSuffix("/" + verb) }
 
     /// A refused list returns only to its own form, because another one removes numbers from the port.
-    private func list(of verbs: [String], _ problem: Explanation?, otherwise numbers: [TelephoneNumber] = []) -> Model {
+    private func list(of verbs: [String], _ problem: Explanation?, otherwise numbers: [TelephoneNumber] = []) -> Display
+    {
         guard verbs.contains(where: isAnswer(to:)) else {
             return ["csv": numbers.map(\.description).joined(separator: "\n"), "listColumns": ""]
         }
@@ -83,7 +84,7 @@ extension PortModel {
     }
 
     /// The request for an earlier date, if there is one.
-    private var proposal: Model? {
+    private var proposal: Display? {
         port.proposedDueAt.map {
             [
                 "asker": site.company(port.gaining), "answerer": site.company(port.losing), "earlier": clock($0),
@@ -94,9 +95,9 @@ extension PortModel {
         }
     }
 
-    private var otherDesk: Model? {
+    private var otherDesk: Display? {
         guard let desk = request.caller.flatMap({ site.ports.otherDesk(of: port, for: $0) }) else { return nil }
-        let contacts = desk.contacts.map { contact -> Model in
+        let contacts = desk.contacts.map { contact -> Display in
             [
                 "contactName": contact.name, "contactMail": contact.mail,
                 "contactPhone": contact.telephone.map(site.configuration.national) ?? "",
@@ -105,11 +106,11 @@ extension PortModel {
         return ["deskCompany": site.company(desk.ocn), "contacts": contacts, "hasContacts": !contacts.isEmpty]
     }
 
-    private var detailsChange: Model? {
+    private var detailsChange: Display? {
         guard port.details.corrections < PortDetails.correctionLimit, allows(.correct(.none)) else {
             return nil
         }
-        var form = PortDetailsModel.fields(request.form, otherwise: port.details)
+        var form = PortDetailsDisplay.fields(request.form, otherwise: port.details)
         // The page can also have these fields for an order's rejected numbers.
         form["idPrefix"] = "new-"
         form["isUnfolded"] = isAnswer(to: "correct")

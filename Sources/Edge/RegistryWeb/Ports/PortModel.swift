@@ -2,7 +2,7 @@ import Numbering
 import Registry
 
 /// Where a port stands, as its own page and its number's page show it.
-struct PortModel {
+struct PortDisplay {
     let request: PageRequest
     let address: PortAddress
     /// Limited to what the visitor may see.
@@ -26,20 +26,20 @@ struct PortModel {
     func allows(_ step: PortStep) -> Bool { refusal(step, nil) == nil }
     func clock(_ time: Timestamp) -> String { site.clock(port.shown(time, in: zone), zone) }
 
-    /// The model of the `port-status` partial.
-    var model: Model {
-        var model: Model = [
+    /// The display of the `port-status` partial.
+    var display: Display {
+        var display: Display = [
             "path": address.path,
             "portText": port.isReversed
                 ? "Reversed" : port.status == .cooling ? PortWords.state(port.status) : PortWords.state(port.state),
             "portTag": PortWords.tag(port.status), "summary": summary, "answer": port.answer ?? "",
             "cause": port.conflictCause != nil || port.count == 0 ? port.cause.map { PortWords.cause($0) } ?? "" : "",
-            "gaining": site.carrierModel(port.gaining) ?? [:], "losing": site.carrierModel(port.losing) ?? [:],
+            "gaining": site.carrierDisplay(port.gaining) ?? [:], "losing": site.carrierDisplay(port.losing) ?? [:],
             "earlyStart": allows(.portNow) ? "" : earlyStart,
             "token": request.formToken, "request": request.records.identifiers.requestID().text,
         ]
-        model["deadline"] = deadline
-        return model
+        display["deadline"] = deadline
+        return display
     }
 
     /// Like a rejection, this names no version, or the gaining carrier could make it fail by changing the port.
@@ -83,14 +83,14 @@ struct PortModel {
     }
 
     /// The next deadline and the progress toward it.
-    private var deadline: Model? {
+    private var deadline: Display? {
         guard let end = port.deadline else { return nil }
         let start = Double(port.changedAt.millisecondsSinceEpoch)
         let (whole, passed) = (
             Double(end.millisecondsSinceEpoch) - start, Double(request.now.millisecondsSinceEpoch) - start
         )
         return [
-            "what": PortWords.deadline(in: port.status), "at": site.timeModel(port.shown(end, in: zone)),
+            "what": PortWords.deadline(in: port.status), "at": site.timeDisplay(port.shown(end, in: zone)),
             "percent": "\(whole > 0 ? min(100, max(0, Int(passed * 100 / whole))) : 100)", "clock": clock(end),
             "isNear": end < request.now.adding(milliseconds: 7_200_000),
         ]

@@ -3,7 +3,7 @@ import Numbering
 import Registry
 
 /// What became of each number of a port order. On the order's page, consecutive numbers that are alike share a row.
-struct PortOrderNumbersModel {
+struct PortOrderNumbersDisplay {
     let request: PageRequest
     let order: PortRecord
 
@@ -81,19 +81,19 @@ struct PortOrderNumbersModel {
     }
 
     /// Builds one page of the table. `first` is the index of its first number.
-    func page(from first: Int) async throws -> Model {
+    func page(from first: Int) async throws -> Display {
         let total = order.removals.reduce(order.count) { $0 + $1.numbers.count }
         let rows = try await rows(lines(from: first, limit: Self.numberLimit), isFolded: total > Self.unfoldedLimit)
         let (ticked, path) = (Set(tickedRuns), order.address.path)
-        var model: Model = [
-            "rows": rows.map { self.model(of: $0, ticked: ticked) },
+        var display: Display = [
+            "rows": rows.map { self.display(of: $0, ticked: ticked) },
             "hasCustomers": rows.contains { $0.customer != nil },
             "hasOwnRouting": rows.contains { $0.routing != .none },
             "hasReasons": rows.contains { !$0.line.reason.isEmpty },
             "id": order.id.uuid, "ranges": site.ranges(order.numbers, limit: 10),
             "hasIdleNumbers": order.hasIdleNumbers && order.state == .requested,
-            "downloads": ["csv": path + "/export?format=csv", "xlsx": path + "/export?format=xlsx"] as Model,
-            "removals": order.removals.map { removal -> Model in
+            "downloads": ["csv": path + "/export?format=csv", "xlsx": path + "/export?format=xlsx"] as Display,
+            "removals": order.removals.map { removal -> Display in
                 let (state, reason) = (PortWords.state(removal.state).lowercasedFirst, PortWords.reason(of: removal))
                 return [
                     "text": "\(PortWords.count(removal.numbers.count)) \(state)" + (reason.isEmpty ? "" : ": " + reason)
@@ -101,12 +101,12 @@ struct PortOrderNumbersModel {
             },
         ]
         let last = rows.reduce(first) { $0 + $1.count }
-        guard first > 0 || last < total else { return model }
-        model["range"] =
+        guard first > 0 || last < total else { return display }
+        display["range"] =
             "\(ProgressText.grouped(first + 1)) to \(ProgressText.grouped(last)) of \(PortWords.count(total))"
-        if first > 0 { model["firstPage"] = path }
-        if last < total { model["more"] = path + "?from=\(last)" }
-        return model
+        if first > 0 { display["firstPage"] = path }
+        if last < total { display["more"] = path + "?from=\(last)" }
+        return display
     }
 
     private func rows(_ lines: [Line], isFolded: Bool) async throws -> [Row] {
@@ -134,9 +134,9 @@ struct PortOrderNumbersModel {
         return rows
     }
 
-    private func model(of row: Row, ticked: Set<ClosedRange<TelephoneNumber>>) -> Model {
+    private func display(of row: Row, ticked: Set<ClosedRange<TelephoneNumber>>) -> Display {
         let (first, isRange) = (row.run.lowerBound.description, row.count > 1)
-        var model: Model = [
+        var display: Display = [
             "text": site.words(row.run), "href": isRange ? "" : "/numbers/" + first, "firstNumber": first,
             "endField": Self.endPrefix + row.run.upperBound.digits,
             "size": isRange ? PortWords.count(row.count) : "",
@@ -145,7 +145,7 @@ struct PortOrderNumbersModel {
             "detail": row.line.reason, "isIn": row.line.state.isOpen, "isTicked": ticked.contains(row.run),
             "ownRouting": PortRoutingForm(request: request).summary(row.routing),
         ]
-        if let customer = row.customer { model["ownCustomer"] = PortDetailsModel.customer(customer) }
-        return model
+        if let customer = row.customer { display["ownCustomer"] = PortDetailsDisplay.customer(customer) }
+        return display
     }
 }

@@ -10,27 +10,27 @@ struct PortPages: Sendable {
 
     private static let pageSize = 50
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/ports", .operation(.listPorts), handle: desk),
-            PageRoute(.get, "/ports/export", .operation(.listPorts), handle: export),
+            PageHandler(.get, "/ports", .operation(.listPorts), handle: desk),
+            PageHandler(.get, "/ports/export", .operation(.listPorts), handle: export),
         ]
     }
 
     private func desk(_ request: PageRequest) async throws -> Response {
         let values = request.query
         var request = request
-        var model: Model = [
+        var display: Display = [
             "q": values["q"] ?? "", "ocn": values["ocn"] ?? "",
             "isForAll": request.caller?.role.isForAllCarriers ?? false,
-            "canRequest": PageRoute.admits(request.caller, .operation(.requestPort)),
+            "canRequest": PageHandler.admits(request.caller, .operation(.requestPort)),
             "kept": ["view", "ended", "sort", "order"].compactMap { name in
-                values[name].map { ["name": name, "value": $0] as Model }
+                values[name].map { ["name": name, "value": $0] as Display }
             },
         ]
         if let ocn = request.caller?.ocn {
-            model["carrier"] = request.site.carrierModel(ocn)
-            model["attempts"] = PortWords.attempts(of: ocn, request)
+            display["carrier"] = request.site.carrierDisplay(ocn)
+            display["attempts"] = PortWords.attempts(of: ocn, request)
         }
         do {
             var query = try Self.query(request, limit: Self.pageSize)
@@ -41,11 +41,11 @@ struct PortPages: Sendable {
             let page = try await queue.list(query, caller: request.person())
             // The badge must show the same count as the tiles, even if the queue changed a moment ago.
             if query.ocn == nil { request.portCounts = page.counts }
-            model["list"] = Self.list(page, query, request)
+            display["list"] = Self.list(page, query, request)
         } catch {
-            model["problem"] = AlertModel.make(try request.explanation(of: error))
+            display["problem"] = AlertDisplay.make(try request.explanation(of: error))
         }
-        return request.page("ports", title: "Ports", model)
+        return request.page("ports", title: "Ports", display)
     }
 
     private static func query(_ request: PageRequest, limit: Int) throws -> PortQueueQuery {
@@ -64,28 +64,28 @@ struct PortPages: Sendable {
 
     // MARK: - The table
 
-    private static func list(_ page: PortQueuePage, _ query: PortQueueQuery, _ request: PageRequest) -> Model {
+    private static func list(_ page: PortQueuePage, _ query: PortQueueQuery, _ request: PageRequest) -> Display {
         func path(without names: Set<String> = [], _ added: String, base: String = "/ports") -> String {
             let parts = [request.query.query(without: names.union(["page"])), added].filter { !$0.isEmpty }
             return parts.isEmpty ? base : base + "?" + parts.joined(separator: "&")
         }
-        var rows = PortQueueModel(request, of: query.ocn ?? request.caller?.ocn)
+        var rows = PortQueueDisplay(request, of: query.ocn ?? request.caller?.ocn)
         let isFiltered = query.text != nil
         let carrier = query.ocn.map { "&ocn=\($0)" } ?? ""
         let tabs: [(PortQueueQuery.View, String)] = [(.open, "Open"), (.closed, "Closed"), (.all, "All")]
-        var model: Model = [
-            "tiles": PortQueueModel.tiles(page.counts, current: query.view) { "/ports?view=\($0)" + carrier },
-            "tabs": tabs.map { view, name -> Model in
+        var display: Display = [
+            "tiles": PortQueueDisplay.tiles(page.counts, current: query.view) { "/ports?view=\($0)" + carrier },
+            "tabs": tabs.map { view, name -> Display in
                 [
                     "name": name, "href": path(without: ["view", "ended"], "view=\(view)"),
                     "isCurrent": view == query.view,
                 ]
             },
-            "columns": columns.map { sort, name -> Model in
+            "columns": columns.map { sort, name -> Display in
                 let isSorted = sort == query.sort
                 let turn = isSorted && !query.isDescending ? "&order=descending" : ""
                 return [
-                    "name": name + ([.deadline, .due].contains(sort) ? PortQueueModel.zoneNote(request.site) : ""),
+                    "name": name + ([.deadline, .due].contains(sort) ? PortQueueDisplay.zoneNote(request.site) : ""),
                     "href": path(without: ["sort", "order"], "sort=\(sort)" + turn),
                     "sorted": !isSorted ? "" : query.isDescending ? "descending" : "ascending",
                 ]
@@ -93,13 +93,13 @@ struct PortPages: Sendable {
             "rows": rows.rows(page.entries), "isEmpty": page.entries.isEmpty, "isCut": !page.isComplete,
             "emptyText": isFiltered || page.total > 0 ? "No ports match." : emptyText(query.view),
             "clearPath": isFiltered || page.total > 0 ? "/ports?view=all" + carrier : "",
-            "total": total(page, query), "asOf": request.site.timeModel(page.asOf),
+            "total": total(page, query), "asOf": request.site.timeDisplay(page.asOf),
             "csv": path("format=csv", base: "/ports/export"), "xlsx": path("format=xlsx", base: "/ports/export"),
         ]
         let number = query.offset / pageSize + 1
-        if number > 1 { model["previous"] = path("page=\(number - 1)") }
-        if query.offset + pageSize < page.total { model["more"] = path("page=\(number + 1)") }
-        return model
+        if number > 1 { display["previous"] = path("page=\(number - 1)") }
+        if query.offset + pageSize < page.total { display["more"] = path("page=\(number + 1)") }
+        return display
     }
 
     private static var columns: [(PortQueueQuery.Sort, String)] {
@@ -134,7 +134,7 @@ struct PortPages: Sendable {
     private func export(_ request: PageRequest) async throws -> Response {
         let query = try Self.query(request, limit: .max)
         let page = try await queue.list(query, withVerdicts: false, caller: request.person())
-        var words = PortQueueModel(request, of: query.ocn ?? request.caller?.ocn)
+        var words = PortQueueDisplay(request, of: query.ocn ?? request.caller?.ocn)
         let header = [
             "number", "order_id", "reference", "number_count", "direction", "losing_ocn", "losing_carrier",
             "gaining_ocn",

@@ -3,7 +3,7 @@ import Numbering
 import Registry
 
 /// The work queue's rows and tiles, which the home page and `/ports` share.
-struct PortQueueModel {
+struct PortQueueDisplay {
     let request: PageRequest
     /// The carrier whose queue is shown, or `nil` for all carriers.
     let ocn: OCN?
@@ -27,7 +27,7 @@ struct PortQueueModel {
         _ counts: PortQueueCounts,
         current: PortQueueQuery.View? = nil,
         path: (PortQueueQuery.View) -> String
-    ) -> [Model] {
+    ) -> [Display] {
         let tiles: [(PortQueueQuery.View, Int, String)] = [
             (.attention, counts.attention, "Needs attention"),
             (.waiting, counts.waiting, "Awaiting the other carrier"),
@@ -48,16 +48,16 @@ struct PortQueueModel {
 
     // MARK: - Rows
 
-    mutating func rows(_ entries: [PortEntry]) -> [Model] { entries.map { row($0) } }
+    mutating func rows(_ entries: [PortEntry]) -> [Display] { entries.map { row($0) } }
 
-    private mutating func row(_ entry: PortEntry) -> Model {
+    private mutating func row(_ entry: PortEntry) -> Display {
         let zone = zones.zone(of: entry)
         func shown(_ time: Timestamp) -> Timestamp {
             entry.isOrder && time == entry.dueAt ? time : zone.lastMinute(before: time)
         }
         let first = entry.numbers.first.map { site.configuration.national($0) } ?? ""
         let size = PortWords.count(entry.count, of: entry.numbers.count)
-        var row: Model = [
+        var row: Display = [
             "href": entry.path, "label": entry.isOrder ? "Order for " + size : first,
             "note": entry.isOrder ? entry.reference ?? first + (entry.numbers.count > 1 ? " and others" : "") : "",
             "hasReference": entry.reference != nil, "direction": direction(of: entry), "other": other(in: entry),
@@ -65,14 +65,14 @@ struct PortQueueModel {
             "stateText": PortWords.state(entry.state), "tag": PortWords.tag(entry.state), "task": task(of: entry),
             "needsAnswer": entry.task == .respond,
             "due": entry.state.isOpen || entry.state == .completed ? clock(shown(entry.dueAt), zone) : "",
-            "updated": site.timeModel(entry.changedAt), "deadline": "",
+            "updated": site.timeDisplay(entry.changedAt), "deadline": "",
         ]
         row["canPortNow"] = ocn == entry.gaining && entry.portNowFrom ?? .latest <= request.now
         row["hasRemark"] =
             ocn != nil && entry.hasNewRemark
             && entry.lastRemarkBy.map { $0 != (ocn == entry.gaining ? .gaining : .losing) } ?? false
-        row["verdict"] = entry.verdict.map(PortVerdictModel.brief) ?? ""
-        row["verdictTag"] = entry.verdict.map { PortVerdictModel.tag($0.result) } ?? ""
+        row["verdict"] = entry.verdict.map(PortVerdictDisplay.brief) ?? ""
+        row["verdictTag"] = entry.verdict.map { PortVerdictDisplay.tag($0.result) } ?? ""
         if let name = entry.verdict?.groups.first?.customer?.name { row["customerName"] = name }
         if entry.isReversed { row["stateText"] = "Reversed" }
         if case .reversal = entry.subject {
@@ -84,7 +84,7 @@ struct PortQueueModel {
                 [
                     "what": deadlineName(of: entry), "clock": clock(shown(deadline), zone),
                     "isNear": entry.task != nil && deadline < request.now.adding(days: 1),
-                ] as Model
+                ] as Display
         }
         return row
     }

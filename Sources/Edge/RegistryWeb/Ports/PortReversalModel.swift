@@ -3,7 +3,7 @@ import Numbering
 import Registry
 
 /// A port reversal as its pages, and the pages that link to it, show it.
-enum PortReversalModel {
+enum PortReversalDisplay {
     /// The maximum count of numbers in one list on a page.
     private static let shownNumbers = 100
 
@@ -25,7 +25,7 @@ enum PortReversalModel {
     }
 
     /// Returns the unanswered request to reverse a number's port, or `nil` if the visitor can see none.
-    static func openRequest(for record: NumberRecord, _ request: PageRequest) async -> Model? {
+    static func openRequest(for record: NumberRecord, _ request: PageRequest) async -> Display? {
         guard let caller = request.caller, let port = CompletedPort(record.port) else { return nil }
         for case let subject? in [.number(record.number), port.order.map(PortAddress.order)] {
             let open = await request.site.portReversals.reversals(about: subject, caller: caller).map(\.record).first {
@@ -43,9 +43,9 @@ enum PortReversalModel {
     }
 
     /// Says who asked for a reversal and who answered, and when.
-    static func steps(_ events: [PortEvent], of reversal: PortReversalRecord, _ site: Site) -> [Model] {
+    static func steps(_ events: [PortEvent], of reversal: PortReversalRecord, _ site: Site) -> [Display] {
         let (port, zone) = (reversal.port, zone(of: reversal, site))
-        let words = PortTimelineModel(gaining: port.gaining, losing: port.losing, zone: zone, site: site)
+        let words = PortTimelineDisplay(gaining: port.gaining, losing: port.losing, zone: zone, site: site)
         return events.map { event in
             let label =
                 switch event.kind {
@@ -57,7 +57,7 @@ enum PortReversalModel {
         }
     }
 
-    static func row(_ reversal: PortReversalRecord, _ request: PageRequest) -> Model {
+    static func row(_ reversal: PortReversalRecord, _ request: PageRequest) -> Display {
         let site = request.site
         let state = reversal.state(at: request.now)
         let isMine = request.caller?.sides(with: reversal.respondent, against: reversal.requester) ?? false
@@ -73,37 +73,37 @@ enum PortReversalModel {
             }
         return [
             "path": path(reversal), "subject": subject, "stateText": text, "class": tag,
-            "gaining": site.carrierModel(reversal.port.gaining) ?? [:],
-            "losing": site.carrierModel(reversal.port.losing) ?? [:],
-            "requested": site.timeModel(reversal.requestedAt), "deadline": site.timeModel(reversal.respondBy),
+            "gaining": site.carrierDisplay(reversal.port.gaining) ?? [:],
+            "losing": site.carrierDisplay(reversal.port.losing) ?? [:],
+            "requested": site.timeDisplay(reversal.requestedAt), "deadline": site.timeDisplay(reversal.respondBy),
         ]
     }
 
-    static func details(_ reversal: PortReversalRecord, _ request: PageRequest) -> Model {
+    static func details(_ reversal: PortReversalRecord, _ request: PageRequest) -> Display {
         let site = request.site
         let state = reversal.state(at: request.now)
-        var model = row(reversal, request)
-        model["subjectPath"] = reversal.subject.map(path(of:)) ?? ""
-        model["ported"] = site.timeModel(reversal.port.portedAt)
-        model["cause"] = reversal.cause.sentence
-        model["respondBy"] = site.deadline(reversal.respondBy, zone(of: reversal, site))
-        model["respondent"] = reversal.respondent.map(site.carrier) ?? ""
-        model["isOpen"] = state == .requested
-        model["isWorking"] = state == .approved
-        model["isCompleted"] = state == .completed
-        model["count"] = CountWords.counted(reversal.numbers.count, "number")
-        if reversal.isWholeOrder, !reversal.numbers.isEmpty { model["returned"] = list(reversal.numbers, site) }
-        model["skipped"] = reversal.skipped.sorted { $0.key < $1.key }.map { code, numbers -> Model in
+        var display = row(reversal, request)
+        display["subjectPath"] = reversal.subject.map(path(of:)) ?? ""
+        display["ported"] = site.timeDisplay(reversal.port.portedAt)
+        display["cause"] = reversal.cause.sentence
+        display["respondBy"] = site.deadline(reversal.respondBy, zone(of: reversal, site))
+        display["respondent"] = reversal.respondent.map(site.carrier) ?? ""
+        display["isOpen"] = state == .requested
+        display["isWorking"] = state == .approved
+        display["isCompleted"] = state == .completed
+        display["count"] = CountWords.counted(reversal.numbers.count, "number")
+        if reversal.isWholeOrder, !reversal.numbers.isEmpty { display["returned"] = list(reversal.numbers, site) }
+        display["skipped"] = reversal.skipped.sorted { $0.key < $1.key }.map { code, numbers -> Display in
             list(numbers, site).merging(["reason": reason(code)]) { $1 }
         }
-        return model
+        return display
     }
 
-    private static func list(_ numbers: [TelephoneNumber], _ site: Site) -> Model {
+    private static func list(_ numbers: [TelephoneNumber], _ site: Site) -> Display {
         let hidden = numbers.count - shownNumbers
         return [
             "listCount": CountWords.counted(numbers.count, "number"),
-            "numbers": numbers.prefix(shownNumbers).map(site.numberModel),
+            "numbers": numbers.prefix(shownNumbers).map(site.numberDisplay),
             "others": hidden > 0 ? "and \(ProgressText.grouped(hidden)) more" : "",
         ]
     }

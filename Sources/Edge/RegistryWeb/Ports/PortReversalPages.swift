@@ -10,10 +10,10 @@ struct PortReversalPages: Sendable {
 
     private static let pageSize = 50
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         let lists = [
-            PageRoute(.get, "/port-reversals", .operation(.listPorts), handle: list),
-            PageRoute(.get, "/port-reversals/{id}", .operation(.listPorts)) { request in try await show(request) },
+            PageHandler(.get, "/port-reversals", .operation(.listPorts), handle: list),
+            PageHandler(.get, "/port-reversals/{id}", .operation(.listPorts)) { request in try await show(request) },
         ]
         let requests =
             requestRoutes("/numbers/{number}/reverse") { .number(try $0.number()) }
@@ -24,7 +24,7 @@ struct PortReversalPages: Sendable {
     /// Redirects after a change, to a page whose counts include that change.
     private static func redirect(to reversal: PortReversalRecord, _ request: PageRequest) -> Response {
         if let caller = request.caller { request.site.portQueue.noteChange(by: caller) }
-        return request.redirect(PortReversalModel.path(reversal))
+        return request.redirect(PortReversalDisplay.path(reversal))
     }
 
     // MARK: - Asking
@@ -32,10 +32,11 @@ struct PortReversalPages: Sendable {
     private func requestRoutes(
         _ path: String,
         _ subject: @escaping @Sendable (PageRequest) throws -> PortAddress
-    ) -> [PageRoute] {
+    ) -> [PageHandler] {
         [
-            PageRoute(.get, path, .operation(.reversePort)) { request in try await preview(subject(request), request) },
-            PageRoute(.post, path, .operation(.reversePort)) { request in
+            PageHandler(.get, path, .operation(.reversePort)) { request in try await preview(subject(request), request)
+            },
+            PageHandler(.post, path, .operation(.reversePort)) { request in
                 let subject = try subject(request)
                 return try await request.failing(on: { try await preview(subject, $0, problem: $1) }) {
                     guard let cause = request.form["cause"].flatMap({ PortReversalRecord.Cause(rawValue: $0) }) else {
@@ -57,32 +58,32 @@ struct PortReversalPages: Sendable {
         let caller = try request.person()
         let earlier = await reversals.reversals(about: subject, caller: caller)
         if let open = earlier.first(where: { $0.record.state(at: request.now) == .requested }) {
-            return request.redirect(PortReversalModel.path(open.record))
+            return request.redirect(PortReversalDisplay.path(open.record))
         }
-        var model: Model = ["back": PortReversalModel.path(of: subject), "action": request.http.uri.path]
+        var display: Display = ["back": PortReversalDisplay.path(of: subject), "action": request.http.uri.path]
         var shown = problem
         let command = RegistryRequest(id: request.records.identifiers.requestID(), caller: caller)
         do {
             let (plan, impact) = try await RouteWatch.counting {
                 try await dryRun.request(subject, cause: .other, command)
             }
-            model["routes"] = impact.sentences.map { ["text": $0] as Model }
-            model["reversal"] = PortReversalModel.details(plan.record, request)
+            display["routes"] = impact.sentences.map { ["text": $0] as Display }
+            display["reversal"] = PortReversalDisplay.details(plan.record, request)
             let port = plan.record.port
             let needsVote =
                 plan.record.answeredBy == .registry
                 && (caller.isBarred(from: port.gaining) || caller.isBarred(from: port.losing))
-            model["needsVote"] = needsVote
-            model["isImmediate"] = plan.record.state == .approved && !needsVote
+            display["needsVote"] = needsVote
+            display["isImmediate"] = plan.record.state == .approved && !needsVote
             let causes = PortReversalRecord.Cause.allCases.map { ($0.rawValue, String($0.sentence.dropLast())) }
-            model["causes"] = Choices.model(causes, chosen: request.form["cause"])
+            display["causes"] = Choices.display(causes, chosen: request.form["cause"])
         } catch {
             let explanation = try request.explanation(of: error)
             guard explanation.status == .conflict else { throw explanation }
             shown = problem ?? explanation
         }
-        if let shown { model["problem"] = AlertModel.make(shown) }
-        return request.page("port-reversal-new", title: "Reverse port", model, status: problem?.status ?? .ok)
+        if let shown { display["problem"] = AlertDisplay.make(shown) }
+        return request.page("port-reversal-new", title: "Reverse port", display, status: problem?.status ?? .ok)
     }
 
     // MARK: - Reading and answering
@@ -93,31 +94,31 @@ struct PortReversalPages: Sendable {
             limit: Self.pageSize,
             caller: request.person()
         )
-        var model: Model = [
-            "rows": page.items.map { PortReversalModel.row($0.record, request) }, "isEmpty": page.items.isEmpty,
+        var display: Display = [
+            "rows": page.items.map { PortReversalDisplay.row($0.record, request) }, "isEmpty": page.items.isEmpty,
         ]
-        if let next = page.next { model["more"] = "/port-reversals?cursor=\(next.uuid)" }
-        return request.page("port-reversals", title: "Port reversals", model)
+        if let next = page.next { display["more"] = "/port-reversals?cursor=\(next.uuid)" }
+        return request.page("port-reversals", title: "Port reversals", display)
     }
 
     private func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let caller = try request.person()
         let entry = try await reversals.show(try request.identifier(), caller: caller)
-        var model = PortReversalModel.details(entry.record, request)
+        var display = PortReversalDisplay.details(entry.record, request)
         let canAnswer = reversals.allows(.decline, on: entry, caller: caller)
-        model["canAnswer"] = canAnswer
+        display["canAnswer"] = canAnswer
         // A system administrator can do both, and needs only one way to end the request.
-        model["canWithdraw"] = !canAnswer && reversals.allows(.withdraw, on: entry, caller: caller)
-        model["canPropose"] =
+        display["canWithdraw"] = !canAnswer && reversals.allows(.withdraw, on: entry, caller: caller)
+        display["canPropose"] =
             caller.enforcedBoundary != nil && !canAnswer
             && reversals.allows(.approve, on: entry, caller: caller.proposing)
         let events = await request.site.portQueue.events(of: entry, caller: caller)
-        model["steps"] = PortReversalModel.steps(events, of: entry.record, request.site)
-        return request.page("port-reversal", title: "Port reversal", model, problem: problem)
+        display["steps"] = PortReversalDisplay.steps(events, of: entry.record, request.site)
+        return request.page("port-reversal", title: "Port reversal", display, problem: problem)
     }
 
-    private func answerRoute(_ verb: String, _ step: AnswerReversal.Step) -> PageRoute {
-        PageRoute(.post, "/port-reversals/{id}/" + verb, .operation(.reversePort)) { request in
+    private func answerRoute(_ verb: String, _ step: AnswerReversal.Step) -> PageHandler {
+        PageHandler(.post, "/port-reversals/{id}/" + verb, .operation(.reversePort)) { request in
             let id = try request.identifier()
             return try await request.failing(on: show) {
                 let entry = try await reversals.answer(id, step, request.command())

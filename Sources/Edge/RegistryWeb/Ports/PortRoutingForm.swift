@@ -17,9 +17,11 @@ struct PortRoutingForm {
 
     // MARK: - Showing
 
-    /// The model of the `port-facts` partial. The visitor must be allowed to see all of `routing`.
-    func facts(_ routing: PortOrderRouting, of numbers: [TelephoneNumber]) -> Model {
-        var facts = values(routing.common).map { value -> Model in ["name": "New " + value.words, "value": value.text] }
+    /// The display of the `port-facts` partial. The visitor must be allowed to see all of `routing`.
+    func facts(_ routing: PortOrderRouting, of numbers: [TelephoneNumber]) -> Display {
+        var facts = values(routing.common).map { value -> Display in
+            ["name": "New " + value.words, "value": value.text]
+        }
         let count = numbers.count { routing.own(of: $0) != PortRouting.none }
         if count > 0 { facts.append(["name": "With their own routing", "value": PortWords.count(count)]) }
         return ["facts": facts, "documents": ""]
@@ -66,35 +68,35 @@ struct PortRoutingForm {
 
     // MARK: - The form
 
-    /// The partial's model, or `nil` if the visitor doesn't decide the routing.
+    /// The partial's display, or `nil` if the visitor doesn't decide the routing.
     ///
     /// `gaining` is `nil` for a new port. The values in `form` take precedence over `routing`. `action` is the path of a form that has only
     /// the routing, and is empty for a section of another form.
-    func model(
+    func display(
         to gaining: OCN? = nil,
         _ form: FormValues,
         otherwise routing: PortRouting = .none,
         action: String = ""
-    ) -> Model? {
+    ) -> Display? {
         guard let caller = request.caller else { return nil }
         let ocn = gaining ?? caller.carrier
         // An administrator has yet to choose the carrier of a new port.
         let mayRoute = ocn.map { caller.mayRoutePort(to: $0) } ?? (caller.role == .systemAdministrator)
         guard mayRoute else { return nil }
         let picksCustomer = ocn.map { caller.isCarrier($0) } ?? false
-        var model: Model = ["action": action, "prefix": action.isEmpty ? "port" : "change", "isUnfolded": false]
-        var originals: [Model] = []
+        var display: Display = ["action": action, "prefix": action.isEmpty ? "port" : "change", "isUnfolded": false]
+        var originals: [Display] = []
         for (field, _) in Self.fields {
             let stored = text(of: field, in: routing)
             let value = form.raw(field.name) ?? stored
             let original = form.raw("old." + field.name) ?? stored
-            model[field.name] = value
+            display[field.name] = value
             originals.append(["name": field.name, "value": original])
-            if value != original { model["isUnfolded"] = true }
+            if value != original { display["isUnfolded"] = true }
         }
-        model["originals"] = originals
-        model["picksCustomer"] = picksCustomer
-        return model
+        display["originals"] = originals
+        display["picksCustomer"] = picksCustomer
+        return display
     }
 
     /// Reads the fields that the visitor edited. Without a `plan`, they are about the page's country.

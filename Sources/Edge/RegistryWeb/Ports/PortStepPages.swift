@@ -17,7 +17,7 @@ struct PortStepPages: Sendable {
 
     private typealias Reader = @Sendable (PageRequest, CivilZone) async throws -> PortStep
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         let steps: [(verb: String, operation: Numbering.Operation, read: Reader)] = [
             ("approve", .approvePort, { _, _ in .approve() }),
             (
@@ -42,7 +42,7 @@ struct PortStepPages: Sendable {
         ]
         return PortPage.addresses.flatMap { root, addressing in
             steps.map { verb, operation, read in
-                PageRoute(.post, root + "/" + verb, .operation(operation), formLimit: Self.formLimit) { request in
+                PageHandler(.post, root + "/" + verb, .operation(operation), formLimit: Self.formLimit) { request in
                     let address: PortAddress = try addressing(request)
                     guard case .number(let number) = address, verb == "cancel", request.form["next"] != address.path
                     else {
@@ -173,7 +173,7 @@ struct PortStepPages: Sendable {
         -> [TelephoneNumber]?
     {
         if request.form.flag("all") { return nil }
-        let numbers = try numbers(request) + PortOrderNumbersModel(request: request, order: order).tickedNumbers
+        let numbers = try numbers(request) + PortOrderNumbersDisplay(request: request, order: order).tickedNumbers
         guard numbers.isEmpty else { return numbers }
         guard mayBeAll, request.form.raw("number") == nil, !request.form.flag(pickingField) else {
             throw Explanation.field("number", "is required. Select at least one number")

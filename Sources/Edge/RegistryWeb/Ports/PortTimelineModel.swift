@@ -2,17 +2,17 @@ import Numbering
 import Registry
 
 /// The timeline of a port or a port order: who did what, and when.
-struct PortTimelineModel {
+struct PortTimelineDisplay {
     let gaining: OCN
     let losing: OCN?
     let zone: CivilZone
     let site: Site
 
-    func model(_ timeline: PortTimeline) -> Model {
-        let events = timeline.events.map { event -> Model in
+    func display(_ timeline: PortTimeline) -> Display {
+        let events = timeline.events.map { event -> Display in
             [
                 "what": what(event), "who": who(event), "clock": site.clock(event.time, zone),
-                "at": site.timeModel(event.time), "why": why(event),
+                "at": site.timeDisplay(event.time), "why": why(event),
                 "said": event.remarks ?? "",
             ]
         }
@@ -66,6 +66,6 @@ struct PortTimelineModel {
         case .subscriber: party = "the subscriber or customer"
         case .registry: party = PortWords.party(.registry)
         }
-        return event.author.map { "\(HistoryModel.name(ofActor: $0)), for \(party)" } ?? party
+        return event.author.map { "\(HistoryDisplay.name(ofActor: $0)), for \(party)" } ?? party
     }
 }

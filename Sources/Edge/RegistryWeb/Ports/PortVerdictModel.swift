@@ -3,12 +3,12 @@ import Numbering
 import Registry
 
 /// Shows a port request beside the losing carrier's own record.
-enum PortVerdictModel {
+enum PortVerdictDisplay {
     private static let shownGroups = 10
     private static let shownRanges = 3
 
-    static func make(_ verdict: PortVerdict, _ details: PortDetails, _ site: Site) -> Model {
-        let rows = verdict.groups.prefix(shownGroups).map { group -> Model in
+    static func make(_ verdict: PortVerdict, _ details: PortDetails, _ site: Site) -> Display {
+        let rows = verdict.groups.prefix(shownGroups).map { group -> Display in
             [
                 "href": group.customer.map { "/customers/\($0.id)" } ?? "", "customerName": group.customer?.name ?? "",
                 "account": group.customer?.reference ?? "", "ranges": site.ranges(group.numbers, limit: shownRanges),

@@ -6,15 +6,15 @@ import Registry
 struct OCNCertificatePages: Sendable {
     let page: OCNPages
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.post, "/ocns/{ocn}/certificates", .operation(.manageCertificates)) { request in
+            PageHandler(.post, "/ocns/{ocn}/certificates", .operation(.manageCertificates)) { request in
                 let text = request.form.raw("certificate") ?? ""
                 return try await page.change(request, "Added.") { ocn, command in
                     try await page.certificates.add(text, to: ocn, command)
                 }
             },
-            PageRoute(
+            PageHandler(
                 .post,
                 "/ocns/{ocn}/certificates/{certificate}/remove",
                 .operation(.manageCertificates)
@@ -30,12 +30,12 @@ struct OCNCertificatePages: Sendable {
 }
 
 /// A carrier's certificate as its page shows it.
-enum CertificateModel {
-    static func make(_ record: CarrierCertificate, _ site: Site) -> Model {
+enum CertificateDisplay {
+    static func make(_ record: CarrierCertificate, _ site: Site) -> Display {
         let certificate = record.certificate
         let status = certificate.status(at: site.records.now)
         return [
-            "status": status.rawValue, "isGood": status == .valid, "until": site.timeModel(certificate.notAfter),
+            "status": status.rawValue, "isGood": status == .valid, "until": site.timeDisplay(certificate.notAfter),
             "fingerprint": certificate.fingerprintText,
             "address": site.certificates.address(of: certificate, record.ocn) ?? "",
         ]

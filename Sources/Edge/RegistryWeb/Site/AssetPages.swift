@@ -6,12 +6,12 @@ import NIOCore
 struct AssetPages: Sendable {
     let site: Site
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/assets/{version}/{name}", .anybody) { request in
+            PageHandler(.get, "/assets/{version}/{name}", .anybody) { request in
                 try response(request, try request.parameter("name"), version: try request.parameter("version"))
             },
-            PageRoute(.get, "/favicon.ico", .anybody) { request in
+            PageHandler(.get, "/favicon.ico", .anybody) { request in
                 try response(request, "favicon.svg", version: "")
             },
         ]

@@ -8,8 +8,8 @@ import RegistryHTTP
 struct CheckPages: Sendable {
     let places: any PlaceDirectory
 
-    var routes: [PageRoute] {
-        [PageRoute(.get, "/check", .anybody, handle: check)]
+    var handlers: [PageHandler] {
+        [PageHandler(.get, "/check", .anybody, handle: check)]
     }
 
     private func check(_ request: PageRequest) async throws -> Response {

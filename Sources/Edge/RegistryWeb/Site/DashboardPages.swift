@@ -15,9 +15,9 @@ struct DashboardPages: Sendable {
 
     private static let rowLimit = 8
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/home", .person) { request in
+            PageHandler(.get, "/home", .person) { request in
                 let caller = try request.person()
                 // Their pending ports are on the page of their numbers.
                 return caller.role.isServed ? request.redirect(caller.role.home) : try await staff(caller, request)
@@ -30,30 +30,30 @@ struct DashboardPages: Sendable {
         let urgent = try await queue.list(.init(view: .attention, limit: Self.rowLimit), caller: caller)
         let coming = try await queue.list(.init(view: .scheduled, limit: Self.rowLimit), caller: caller)
         request.portCounts = urgent.counts
-        var rows = PortQueueModel(request, of: caller.ocn)
-        func section(_ page: PortQueuePage) -> Model {
+        var rows = PortQueueDisplay(request, of: caller.ocn)
+        func section(_ page: PortQueuePage) -> Display {
             [
                 "rows": rows.rows(page.entries), "isEmpty": page.entries.isEmpty,
-                "all": page.total > page.entries.count ? PortQueueModel.figure(page.total, page.counts) : "",
+                "all": page.total > page.entries.count ? PortQueueDisplay.figure(page.total, page.counts) : "",
             ]
         }
-        var model: Model = [
-            "tiles": PortQueueModel.tiles(urgent.counts) { "/ports?view=\($0)" },
+        var display: Display = [
+            "tiles": PortQueueDisplay.tiles(urgent.counts) { "/ports?view=\($0)" },
             "urgent": section(urgent), "coming": section(coming), "isForAll": caller.role.isForAllCarriers,
-            "canRequest": PageRoute.admits(caller, .operation(.requestPort)), "alerts": await alerts(caller, request),
-            "totals": await totals(caller, request), "zoneNote": PortQueueModel.zoneNote(request.site),
+            "canRequest": PageHandler.admits(caller, .operation(.requestPort)), "alerts": await alerts(caller, request),
+            "totals": await totals(caller, request), "zoneNote": PortQueueDisplay.zoneNote(request.site),
         ]
-        if let carrier = request.site.carrierModel(caller.ocn) { model["carrier"] = carrier }
-        if let requests = await openBlockRequests(caller, request) { model["blockRequests"] = requests }
-        if let votes = companies.votes(caller, request, limit: Self.rowLimit) { model["votes"] = votes }
-        model["interventions"] = try await companies.interventions(caller, request)
-        model["isBounded"] = caller.enforcedBoundary != nil
-        model["mergerNews"] = await MergerNews.recent(request)
-        return request.page("dashboard", title: "Home", model)
+        if let carrier = request.site.carrierDisplay(caller.ocn) { display["carrier"] = carrier }
+        if let requests = await openBlockRequests(caller, request) { display["blockRequests"] = requests }
+        if let votes = companies.votes(caller, request, limit: Self.rowLimit) { display["votes"] = votes }
+        display["interventions"] = try await companies.interventions(caller, request)
+        display["isBounded"] = caller.enforcedBoundary != nil
+        display["mergerNews"] = await MergerNews.recent(request)
+        return request.page("dashboard", title: "Home", display)
     }
 
     /// The size of the caller's inventory, or of the whole registry.
-    private func totals(_ caller: Caller, _ request: PageRequest) async -> [Model] {
+    private func totals(_ caller: Caller, _ request: PageRequest) async -> [Display] {
         var totals: [(name: String, href: String, total: ListTotal)] = []
         if let total = try? await numbers.count(HoldingsQuery(limit: 1), caller: caller) {
             totals.append(("Numbers", "/numbers", total))
@@ -73,27 +73,27 @@ struct DashboardPages: Sendable {
     }
 
     /// The block requests that await an administrator, oldest first, or `nil` if there are none.
-    private func openBlockRequests(_ caller: Caller, _ request: PageRequest) async -> Model? {
+    private func openBlockRequests(_ caller: Caller, _ request: PageRequest) async -> Display? {
         guard let page = try? await blockRequests.list(of: nil, isOpen: true, limit: 200, caller: caller),
             !page.items.isEmpty
         else { return nil }
         let oldest = page.items.map(\.record).sorted { $0.createdAt < $1.createdAt }.prefix(Self.rowLimit)
         return [
             "figure": "\(page.items.count)" + (page.next == nil ? "" : "+"),
-            "requests": oldest.map { pending -> Model in
+            "requests": oldest.map { pending -> Display in
                 let hasSize = request.country.policy.plan(code: pending.area.countryCode).has(.coCodes)
                 let size = !hasSize ? "A block" : pending.isWholeCode ? "10,000 numbers" : "1,000 numbers"
                 return [
                     "href": "/block-requests/\(pending.id)", "asker": request.site.carrier(pending.ocn),
                     "wanted": "\(size) in \(request.country.written(pending.area))",
-                    "purpose": pending.purpose, "created": request.site.timeModel(pending.createdAt),
+                    "purpose": pending.purpose, "created": request.site.timeDisplay(pending.createdAt),
                 ]
             },
         ]
     }
 
     /// Conditions that make a desk miss calls, ports or events.
-    private func alerts(_ caller: Caller, _ request: PageRequest) async -> [Model] {
+    private func alerts(_ caller: Caller, _ request: PageRequest) async -> [Display] {
         var alerts: [(text: String, href: String, action: String)] = []
         if let ocn = caller.ocn {
             if await numbers.hasUnrouted(caller: caller) {

@@ -6,14 +6,14 @@ import RegistryHTTP
 import Replication
 
 /// A template's data: strings, Booleans, and nested lists and dictionaries.
-typealias Model = [String: Any]
+typealias Display = [String: Any]
 
 /// The data for the layout around every page.
-enum FrameModel {
-    static func make(_ request: PageRequest, title: String) -> Model {
+enum FrameDisplay {
+    static func make(_ request: PageRequest, title: String) -> Display {
         let site = request.site
         let status = site.records.status
-        var model: Model = [
+        var display: Display = [
             "title": title,
             "assets": site.assets.base,
             "largestFile": "\(TableForm.sizeLimit)",
@@ -30,8 +30,8 @@ enum FrameModel {
             "request": site.records.identifiers.requestID().text,
             "next": PageRequest.isOwnPath(request.ownAddress) ? request.ownAddress : "/",
             "theme": theme(request),
-            "local": request.country.model(porting: site.ports.policy, chosen: request.query["country"]),
-            "missing": site.assets.missing.map { ["name": $0.name, "package": $0.package] as Model },
+            "local": request.country.display(porting: site.ports.policy, chosen: request.query["country"]),
+            "missing": site.assets.missing.map { ["name": $0.name, "package": $0.package] as Display },
             "hasMissing": !site.assets.missing.isEmpty,
             "search": request.query["q"] ?? "",
         ]
@@ -39,19 +39,19 @@ enum FrameModel {
             let parts = text.split(separator: "|", maxSplits: 1).map(String.init)
             // Subscribers and customers have no use for the details of the consensus round.
             let hasDetail = parts.count > 1 && request.caller?.role.isServed != true
-            model["notice"] = ["text": parts[0], "decided": hasDetail ? parts[1] : ""] as Model
+            display["notice"] = ["text": parts[0], "decided": hasDetail ? parts[1] : ""] as Display
         }
-        if let caller = request.caller { model["me"] = person(caller, site) }
+        if let caller = request.caller { display["me"] = person(caller, site) }
         let others = otherNodes(request)
-        model["otherNodes"] = others
-        model["hasOtherNodes"] = !others.isEmpty
-        model["navigation"] = Navigation.model(for: request)
-        model["hasNavigation"] = request.caller != nil
-        return model
+        display["otherNodes"] = others
+        display["hasOtherNodes"] = !others.isEmpty
+        display["navigation"] = Navigation.display(for: request)
+        display["hasNavigation"] = request.caller != nil
+        return display
     }
 
     /// Links to the same page on the other nodes. The query stays behind, because it can hold a one-time code.
-    private static func otherNodes(_ request: PageRequest) -> [Model] {
+    private static func otherNodes(_ request: PageRequest) -> [Display] {
         let path =
             request.http.method == .get
             ? request.http.uri.path : request.referringPage?.prefix { $0 != "?" }.description
@@ -67,7 +67,7 @@ enum FrameModel {
     }
 
     /// Banners for lost routes, and for conditions that block all changes or that need an administrator's attention.
-    private static func warnings(_ request: PageRequest) -> [Model] {
+    private static func warnings(_ request: PageRequest) -> [Display] {
         let readiness = request.records.readiness
         var texts = request.carriedRouteWarnings + request.routeWarnings
         if readiness.reads, !readiness.changes, let problem = readiness.problem {
@@ -88,14 +88,14 @@ enum FrameModel {
         return texts.map { ["text": $0] }
     }
 
-    private static func theme(_ request: PageRequest) -> Model {
+    private static func theme(_ request: PageRequest) -> Display {
         let chosen = request.cookies[Cookies.theme].flatMap { ["light", "dark"].contains($0) ? $0 : nil } ?? "auto"
         return [
             "name": chosen, "is-light": chosen == "light", "is-dark": chosen == "dark", "is-auto": chosen == "auto",
         ]
     }
 
-    private static func person(_ caller: Caller, _ site: Site) -> Model {
+    private static func person(_ caller: Caller, _ site: Site) -> Display {
         let name = caller.account.flatMap { site.records.tables.account($0)?.record.name.unlessSealed }
         let number = caller.number.map { site.configuration.national($0) }
         return [

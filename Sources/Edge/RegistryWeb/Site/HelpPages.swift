@@ -3,9 +3,9 @@ import Numbering
 
 /// `/help`: the help page and the glossary of terms, states and fields.
 struct HelpPages: Sendable {
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/help", .anybody) { request in
+            PageHandler(.get, "/help", .anybody) { request in
                 let shown = FieldWords.entries.filter { !["code", "place", "zip"].contains($0.name) }
                     .filter { NumberField(rawValue: $0.name).map(request.country.uses) ?? true }
                     .sorted { $0.label.lowercased() < $1.label.lowercased() }
@@ -13,14 +13,14 @@ struct HelpPages: Sendable {
                     "help",
                     title: "Help and glossary",
                     [
-                        "fields": shown.map { entry -> Model in
+                        "fields": shown.map { entry -> Display in
                             [
                                 "name": entry.name, "label": FieldWords.label(entry.name),
                                 "help": FieldWords.help(entry.name),
                             ]
                         },
-                        "states": Self.states.map { state -> Model in
-                            ["state": request.site.stateModel(state.0), "help": state.1]
+                        "states": Self.states.map { state -> Display in
+                            ["state": request.site.stateDisplay(state.0), "help": state.1]
                         },
                     ]
                 )

@@ -10,18 +10,18 @@ import ServiceLifecycle
 struct HomePages: Sendable {
     let changes: Changes
 
-    var routes: [PageRoute] {
+    var handlers: [PageHandler] {
         [
-            PageRoute(.get, "/", .anybody) { request in
+            PageHandler(.get, "/", .anybody) { request in
                 let pulse = await changes.pulse(limit: 8)
-                var model: Model = ["pulse": Self.model(pulse, request.site), "isHome": true]
+                var display: Display = ["pulse": Self.display(pulse, request.site), "isHome": true]
                 if let story = await DemoStory(request) {
-                    model["checklist"] = DemoModel(story: story, request: request).checklist
+                    display["checklist"] = DemoDisplay(story: story, request: request).checklist
                 }
-                return request.page("home", title: "e164.space", model)
+                return request.page("home", title: "e164.space", display)
             },
-            PageRoute(.get, "/pulse", .anybody, handle: pulse),
-            PageRoute(.post, "/theme", .anybody) { request in
+            PageHandler(.get, "/pulse", .anybody, handle: pulse),
+            PageHandler(.post, "/theme", .anybody) { request in
                 var response = request.redirect(request.form["next"] ?? "/")
                 let theme = request.form["theme"].flatMap { ["light", "dark"].contains($0) ? $0 : nil }
                 request.set(&response, Cookies.theme, theme ?? "", seconds: theme == nil ? 0 : 31_536_000)
@@ -30,15 +30,15 @@ struct HomePages: Sendable {
         ]
     }
 
-    private static func model(_ pulse: Pulse, _ site: Site) -> Model {
+    private static func display(_ pulse: Pulse, _ site: Site) -> Display {
         [
-            "nodes": pulse.nodes.map { node -> Model in
+            "nodes": pulse.nodes.map { node -> Display in
                 [
                     "id": "n\(node.id)", "class": node.isReachable ? "ok" : "warn",
                     "text": node.isReachable ? "reachable" : "unreachable",
                 ]
             },
-            "latest": site.latestModels(pulse),
+            "latest": site.latestDisplays(pulse),
             "decided": "\(pulse.decided)",
         ]
     }

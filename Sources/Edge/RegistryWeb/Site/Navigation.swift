@@ -27,7 +27,7 @@ enum Navigation {
     }
 
     private static func may(_ operation: Numbering.Operation) -> Condition {
-        { PageRoute.admits($0.caller, .operation(operation)) }
+        { PageHandler.admits($0.caller, .operation(operation)) }
     }
 
     /// A carrier's staff rarely need such a page, and reach it from another.
@@ -160,7 +160,7 @@ enum Navigation {
     ]
 
     /// The pages that a carrier's own page links to in place of the sidebar.
-    static func rarePages(for request: PageRequest) -> [Model] {
+    static func rarePages(for request: PageRequest) -> [Display] {
         let pages: [(text: String, path: String, isShown: Bool)] = [
             ("Custom fields", "/fields", may(.importNumbers)(request)),
             ("Erase data", "/erase", may(.eraseData)(request)),
@@ -171,16 +171,16 @@ enum Navigation {
         return pages.filter(\.isShown).map { ["text": $0.text, "href": $0.path] }
     }
 
-    /// The model of the `sidebar` partial.
-    static func model(for request: PageRequest) -> [Model] {
+    /// The display of the `sidebar` partial.
+    static func display(for request: PageRequest) -> [Display] {
         let shown = entries.filter { $0.isShown(request) }.map { entry in
             (entry: entry, pages: entry.pages.filter { $0.isShown(request) })
         }
         let current = currentAddress(among: shown.flatMap(\.pages), request)
-        return shown.compactMap { entry, pages -> Model? in
+        return shown.compactMap { entry, pages -> Display? in
             guard let first = pages.first else { return nil }
             // The entry itself stands for the page that has its name.
-            let folded = pages.filter { $0.text != entry.text }.map { page -> Model in
+            let folded = pages.filter { $0.text != entry.text }.map { page -> Display in
                 [
                     "path": address(of: page, request), "text": page.text, "current": page.address == current,
                     "count": page.badge(request),
@@ -215,6 +215,6 @@ enum Navigation {
 
     private static func portsToReview(_ request: PageRequest) -> String {
         guard let counts = request.portCounts, counts.attention > 0 else { return "" }
-        return PortQueueModel.figure(counts.attention, counts)
+        return PortQueueDisplay.figure(counts.attention, counts)
     }
 }

@@ -6,16 +6,16 @@ import Registry
 import RegistryHTTP
 import Replication
 
-/// Handles one route: identifies the visitor, checks the form token, and renders errors as pages.
+/// Answers the requests for one page or form: identifies the visitor, checks the form token, and renders errors as pages.
 struct PageResponder: HTTPResponder {
     typealias Context = APIRequestContext
 
-    let route: PageRoute
+    let handler: PageHandler
     let site: Site
 
     func respond(to http: Request, context: APIRequestContext) async throws -> Response {
         // This comes first, because the node may have missed that the visitor's session has ended.
-        let isPublicPage: Bool = route.method == .get && route.access == .anybody
+        let isPublicPage: Bool = handler.method == .get && handler.access == .anybody
         let isCurrent: Bool = isPublicPage ? site.records.isCurrent : await site.records.awaitCurrency()
         let request = try await PageRequest(http, context: context, site: site)
         guard !site.records.isRebuildingIndex else { return notReady(request) }
@@ -26,8 +26,8 @@ struct PageResponder: HTTPResponder {
     /// form can show that with what was typed.
     private func admitWhileBehind(_ request: PageRequest) async throws -> Response {
         let status: ReplicaStatus = site.records.status
-        let couldCommit: Bool = route.method == .post && status.isQuorumReachable && status.storeTrouble != .full
-        if !couldCommit, !(route.listsDeadlines && PageRoute.admits(request.caller, route.access)) {
+        let couldCommit: Bool = handler.method == .post && status.isQuorumReachable && status.storeTrouble != .full
+        if !couldCommit, !(handler.listsDeadlines && PageHandler.admits(request.caller, handler.access)) {
             let response: Response = try await admit(request)
             guard response.status == .notFound else { return response }
         }
@@ -43,7 +43,7 @@ struct PageResponder: HTTPResponder {
     }
 
     private func admit(_ request: PageRequest) async throws -> Response {
-        guard route.isUpload(request.http) else { return try await respond(to: request) }
+        guard handler.isUpload(request.http) else { return try await respond(to: request) }
         let upload: @Sendable () async throws -> Response = { try await respond(to: request) }
         let result: Result<Response, any Error>
         do throws(Problem) {
@@ -61,8 +61,8 @@ struct PageResponder: HTTPResponder {
     private func handle(_ request: PageRequest) async throws -> Response {
         var request = request
         do {
-            guard PageRoute.admits(request.caller, route.access) else { return try await refused(request) }
-            if route.method == .post {
+            guard PageHandler.admits(request.caller, handler.access) else { return try await refused(request) }
+            if handler.method == .post {
                 request.form = try await form(request.http)
                 if let response = await keepingOutdatedForm(request) { return response }
                 try request.checkToken()
@@ -70,13 +70,13 @@ struct PageResponder: HTTPResponder {
             if let caller = request.caller { request.portCounts = await site.portQueue.counts(for: caller) }
             request.pendingBlockRequests = await BlockRequestPages.badge(request)
             // Logging in with an identity provider ends with a GET request, which must not rely on outdated records.
-            let isReading = route.method == .get && !route.path.hasPrefix("/login")
+            let isReading = handler.method == .get && !handler.path.hasPrefix("/login")
             let response =
                 if isReading {
-                    try await LocalFallback.allowing { try await route.handle(request) }
+                    try await LocalFallback.allowing { try await handler.handle(request) }
                 } else {
                     try await RouteWatch(of: request.form["request"].flatMap { Numbering.RequestID($0) }).observing {
-                        try await route.handle(request)
+                        try await handler.handle(request)
                     }
                 }
             return response.body.contentLength == nil ? try guarding(response, of: request) : response
@@ -88,7 +88,7 @@ struct PageResponder: HTTPResponder {
     /// Returns to a form from an earlier session, such as when the user has logged in again in another tab. The form is
     /// only shown again, and only if the browser vouches that it came from this site.
     private func keepingOutdatedForm(_ request: PageRequest) async -> Response? {
-        guard route.access != .anybody, !FormToken.isRight(request.form[FormToken.field], request.formToken),
+        guard handler.access != .anybody, !FormToken.isRight(request.form[FormToken.field], request.formToken),
             request.http.headers[.known("Sec-Fetch-Site")] == "same-origin", let holder = request.formHolder
         else { return nil }
         return await request.keepForm(for: holder)
@@ -97,7 +97,7 @@ struct PageResponder: HTTPResponder {
     private func guarding(_ stream: Response, of request: PageRequest) throws -> Response {
         // Do not recheck the session while streaming to a public page. Checking a session renews it, so a page that is
         // left open would keep the session from expiring.
-        let caller = route.access == .anybody ? nil : request.caller
+        let caller = handler.access == .anybody ? nil : request.caller
         let token = Substring(request.sessionToken ?? "")
         return try site.streams.guarding(stream, for: caller.map { ($0, token) }, eventKind: .livePages)
     }
@@ -114,7 +114,7 @@ struct PageResponder: HTTPResponder {
                 advice: "Log in with another account, or contact your administrator."
             )
         }
-        guard route.method == .get else {
+        guard handler.method == .get else {
             if let holder = request.formHolder {
                 var request = request
                 request.form = try await form(request.http)
@@ -147,16 +147,16 @@ struct PageResponder: HTTPResponder {
     }
 
     private func form(_ http: Request) async throws -> FormValues {
-        guard route.path != ChosenFile.path, route.path != ImportPages.uploadPath else {
+        guard handler.path != ChosenFile.path, handler.path != ImportPages.uploadPath else {
             return FormValues(FormToken.field + "=" + (http.headers[ChosenFile.tokenField] ?? "")) ?? FormValues()
         }
         let type = http.headers[.contentType]?.prefix { $0 != ";" }.lowercased() ?? ""
         guard type == "application/x-www-form-urlencoded" else {
             throw Explanation(.unsupportedMediaType, "unsupported-media-type", "Unsupported form encoding.")
         }
-        let body: ByteBuffer = try await Self.body(of: http, limit: route.formLimit)
+        let body: ByteBuffer = try await Self.body(of: http, limit: handler.formLimit)
         let text = String(validating: body.readableBytesView, as: UTF8.self)
-        let isBulk = route.formLimit > PageRoute.ordinaryFormLimit
+        let isBulk = handler.formLimit > PageHandler.ordinaryFormLimit
         guard let text, let form = FormValues(text, fileFields: isBulk ? ["csv"] : []) else {
             throw Explanation(
                 .badRequest,

@@ -3,9 +3,9 @@ import Hummingbird
 import Numbering
 import RegistryHTTP
 
-/// A page or form in the console's route table, with its access requirement.
-package struct PageRoute: Sendable {
-    /// Who can reach the route. The registry makes the more detailed permission checks.
+/// A page or form in the console, with its access requirement.
+package struct PageHandler: Sendable {
+    /// Who can reach the handler. The registry makes the more detailed permission checks.
     package enum Access: Hashable, Sendable {
         case anybody
         /// Any logged-in user.
@@ -29,7 +29,7 @@ package struct PageRoute: Sendable {
         _ method: HTTPRequest.Method,
         _ path: String,
         _ access: Access,
-        formLimit: Int = PageRoute.ordinaryFormLimit,
+        formLimit: Int = PageHandler.ordinaryFormLimit,
         handle: @escaping @Sendable (PageRequest) async throws -> Response
     ) {
         self.method = method
@@ -59,7 +59,7 @@ package struct PageRoute: Sendable {
     /// Whether the page lists ports, so that a carrier that relies on an old copy of it could miss a deadline.
     var listsDeadlines: Bool { method == .get && access == .operation(.listPorts) && !path.contains("{") }
 
-    /// Whether the caller can reach the route.
+    /// Whether the caller can reach the handler.
     package static func admits(_ caller: Caller?, _ access: Access) -> Bool {
         switch access {
         case .anybody: true

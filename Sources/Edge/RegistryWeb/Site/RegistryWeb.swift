@@ -15,15 +15,15 @@ public enum RegistryWeb {
         let site = Site(registry: registry, configuration: configuration, logger: logger)
         let router = Router(context: APIRequestContext.self, options: .autoGenerateHeadEndpoints)
         router.add(middleware: ErrorPages(site: site))
-        for (route, dryRun) in zip(routes(site, registry), routes(site, registry.dryRun())) {
-            let responder = PageResponder(route: Confirmation.asking(before: route, dryRun: dryRun), site: site)
-            router.on(RouterPath(route.path), method: route.method, responder: responder)
+        for (handler, dryRun) in zip(handlers(site, registry), handlers(site, registry.dryRun())) {
+            let responder = PageResponder(handler: Confirmation.asking(before: handler, dryRun: dryRun), site: site)
+            router.on(RouterPath(handler.path), method: handler.method, responder: responder)
         }
         return SiteResponder(api: api, pages: router.buildResponder(), site: site)
     }
 
     /// Every page and form, each with the parts of the registry that it needs.
-    package static func routes(_ site: Site, _ registry: Registry) -> [PageRoute] {
+    package static func handlers(_ site: Site, _ registry: Registry) -> [PageHandler] {
         let number = NumberPages(numbers: registry.numbers)
         let ocns = OCNPages(
             ocns: registry.ocns,
@@ -33,29 +33,29 @@ public enum RegistryWeb {
         )
         let profile = ProfilePages(sessions: registry.sessions, accounts: registry.accounts)
         let company = CompanyLogInPages(sessions: registry.sessions)
-        let orders = OrderPages(orders: registry.orders)
+        let jobs = OrderPages(jobs: registry.jobs)
         let port = PortPage(numbers: registry.numbers, portOrders: registry.portOrders, queue: registry.portQueue)
         let search = SiteSearch(
             freeNumbers: registry.freeNumbers,
             numbers: registry.numbers,
             portQueue: registry.portQueue
         )
-        let forEverybody: [[PageRoute]] = [
-            HomePages(changes: registry.changes).routes,
-            LookUpPages(list: LookUpListPages(numbers: registry.numbers), search: search).routes,
-            FindPages(freeNumbers: registry.freeNumbers, orderPages: orders).routes,
-            HelpPages().routes,
-            CountryPages().routes,
-            PickerPages().routes,
-            DraftPages().routes,
-            CheckPages(places: registry.places).routes,
-            SubscriptionPages(sessions: registry.sessions, accounts: registry.accounts, page: number).routes,
+        let forEverybody: [[PageHandler]] = [
+            HomePages(changes: registry.changes).handlers,
+            LookUpPages(list: LookUpListPages(numbers: registry.numbers), search: search).handlers,
+            FindPages(freeNumbers: registry.freeNumbers, orderPages: jobs).handlers,
+            HelpPages().handlers,
+            CountryPages().handlers,
+            PickerPages().handlers,
+            DraftPages().handlers,
+            CheckPages(places: registry.places).handlers,
+            SubscriptionPages(sessions: registry.sessions, accounts: registry.accounts, page: number).handlers,
         ]
-        let forPeople: [[PageRoute]] = [
-            LogInPages(sessions: registry.sessions, company: company).routes,
-            company.routes,
-            PasswordPages(accounts: registry.accounts).routes,
-            profile.routes,
+        let forPeople: [[PageHandler]] = [
+            LogInPages(sessions: registry.sessions, company: company).handlers,
+            company.handlers,
+            PasswordPages(accounts: registry.accounts).handlers,
+            profile.handlers,
             DashboardPages(
                 queue: registry.portQueue,
                 numbers: registry.numbers,
@@ -64,61 +64,61 @@ public enum RegistryWeb {
                 changes: registry.changes,
                 blocks: registry.blocks,
                 companies: CompanyNews(cluster: registry.cluster)
-            ).routes,
-            PasskeyPages(sessions: registry.sessions, profile: profile).routes,
-            ProgramPages(sessions: registry.sessions).routes,
+            ).handlers,
+            PasskeyPages(sessions: registry.sessions, profile: profile).handlers,
+            ProgramPages(sessions: registry.sessions).handlers,
         ]
-        let forCarriers: [[PageRoute]] = [
-            HoldingsPages(numbers: registry.numbers).routes,
-            HoldingsActionPages(orderPages: orders, list: HoldingsPages(numbers: registry.numbers)).routes,
-            number.routes,
-            NumberActionPages(numbers: registry.numbers, accounts: registry.accounts, page: number).routes,
-            BlockPages(numbers: registry.numbers, blocks: registry.blocks, orderPages: orders).routes,
-            orders.routes,
-            JobPages(orders: registry.orders).routes,
+        let forCarriers: [[PageHandler]] = [
+            HoldingsPages(numbers: registry.numbers).handlers,
+            HoldingsActionPages(orderPages: jobs, list: HoldingsPages(numbers: registry.numbers)).handlers,
+            number.handlers,
+            NumberActionPages(numbers: registry.numbers, accounts: registry.accounts, page: number).handlers,
+            BlockPages(numbers: registry.numbers, blocks: registry.blocks, orderPages: jobs).handlers,
+            jobs.handlers,
+            JobPages(jobs: registry.jobs).handlers,
             ImportPages(registry: registry)
-                .routes,
-            ReportPages(reports: registry.reports).routes,
-            ActivityPages().routes,
-            DisconnectionPages(reports: registry.reports).routes,
-            KeyPages(apiKeys: registry.apiKeys).routes,
-            ErasurePages(erasures: registry.erasures, dryRun: registry.dryRun().erasures).routes,
-            HookPages(hooks: registry.hooks).routes,
-            FieldPages(fields: registry.records.customFields).routes,
-            AccountPages(accounts: registry.accounts).routes,
-            DeparturePages(registry: registry).routes,
-            PortPages(queue: registry.portQueue).routes,
-            port.routes,
-            PortInPages(portOrders: registry.portOrders).routes,
-            PortStepPages(page: port, numberPage: number).routes,
-            PortReversalPages(reversals: registry.portReversals, dryRun: registry.dryRun().portReversals).routes,
-            NumberPortPages(ports: registry.ports, page: number).routes,
-            ContactPages(accounts: registry.accounts, page: number).routes,
+                .handlers,
+            ReportPages(reports: registry.reports).handlers,
+            ActivityPages().handlers,
+            DisconnectionPages(reports: registry.reports).handlers,
+            KeyPages(apiKeys: registry.apiKeys).handlers,
+            ErasurePages(erasures: registry.erasures, dryRun: registry.dryRun().erasures).handlers,
+            HookPages(hooks: registry.hooks).handlers,
+            FieldPages(fields: registry.records.customFields).handlers,
+            AccountPages(accounts: registry.accounts).handlers,
+            DeparturePages(registry: registry).handlers,
+            PortPages(queue: registry.portQueue).handlers,
+            port.handlers,
+            PortInPages(portOrders: registry.portOrders).handlers,
+            PortStepPages(page: port, numberPage: number).handlers,
+            PortReversalPages(reversals: registry.portReversals, dryRun: registry.dryRun().portReversals).handlers,
+            NumberPortPages(ports: registry.ports, page: number).handlers,
+            ContactPages(accounts: registry.accounts, page: number).handlers,
             BlockRequestPages(
                 blockRequests: registry.blockRequests,
                 freeNumbers: registry.freeNumbers,
                 reports: registry.reports
-            ).routes,
+            ).handlers,
             CustomerPages(
                 customers: registry.customers,
                 numbers: registry.numbers,
                 ports: registry.ports,
                 people: CustomerPeoplePages(customers: registry.customers, accounts: registry.accounts)
-            ).routes,
-            OwnNumbersPages(numbers: registry.numbers, ports: registry.ports, orderPages: orders).routes,
+            ).handlers,
+            OwnNumbersPages(numbers: registry.numbers, ports: registry.ports, orderPages: jobs).handlers,
         ]
-        let forAdministrators: [[PageRoute]] = [
-            ocns.routes,
-            OCNCertificatePages(page: ocns).routes,
-            IdentityProviderPages(page: ocns).routes,
-            AreaCodePages(areaCodes: registry.areaCodes).routes,
-            MergerPages(mergers: registry.mergers, dryRun: registry.dryRun().mergers).routes,
-            ClusterPages(changes: registry.changes, nodes: registry.nodes, forks: registry.forks).routes,
-            PolicyPages(policies: registry.policies, dryRun: registry.dryRun().policies).routes,
-            CompanyPages(companies: registry.companies, proposals: registry.proposals).routes,
-            MessagePages(messages: registry.messages).routes,
-            OutboxPages(messages: registry.messages).routes,
-            ExperimentPages(numbers: registry.numbers, freeNumbers: registry.freeNumbers).routes,
+        let forAdministrators: [[PageHandler]] = [
+            ocns.handlers,
+            OCNCertificatePages(page: ocns).handlers,
+            IdentityProviderPages(page: ocns).handlers,
+            AreaCodePages(areaCodes: registry.areaCodes).handlers,
+            MergerPages(mergers: registry.mergers, dryRun: registry.dryRun().mergers).handlers,
+            ClusterPages(changes: registry.changes, nodes: registry.nodes, forks: registry.forks).handlers,
+            PolicyPages(policies: registry.policies, dryRun: registry.dryRun().policies).handlers,
+            CompanyPages(companies: registry.companies, proposals: registry.proposals).handlers,
+            MessagePages(messages: registry.messages).handlers,
+            OutboxPages(messages: registry.messages).handlers,
+            ExperimentPages(numbers: registry.numbers, freeNumbers: registry.freeNumbers).handlers,
         ]
         let pages = [forEverybody, forPeople, forCarriers, forAdministrators].flatMap { $0.flatMap(\.self) }
         let demo = DemoPages(
@@ -126,6 +126,6 @@ public enum RegistryWeb {
             accounts: registry.accounts,
             freeNumbers: registry.freeNumbers
         )
-        return pages + AssetPages(site: site).routes + (site.configuration.demo == nil ? [] : demo.routes)
+        return pages + AssetPages(site: site).handlers + (site.configuration.demo == nil ? [] : demo.handlers)
     }
 }

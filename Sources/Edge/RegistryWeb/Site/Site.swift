@@ -25,7 +25,7 @@ package final class Site: Sendable {
     /// Provides customer names for number lists.
     let customers: Customers
     /// Previews the numbers on the page of a background job.
-    let orders: Orders
+    let jobs: Jobs
     let log: Log
     /// Tells the demo's checklist which nodes are reachable.
     let changes: Changes
@@ -47,7 +47,7 @@ package final class Site: Sendable {
         certificates = registry.certificates
         blockRequests = registry.blockRequests
         customers = registry.customers
-        (orders, log) = (registry.orders, registry.log)
+        (jobs, log) = (registry.jobs, registry.log)
         changes = registry.changes
         self.configuration = configuration
         templates = configuration.templates ?? TemplateLibrary()

@@ -28,10 +28,10 @@ struct SiteSearch: Sendable {
         var isComplete = true
     }
 
-    /// Returns the model of the results page, or `nil` if the text matches nothing, or only numbers.
+    /// Returns the display of the results page, or `nil` if the text matches nothing, or only numbers.
     ///
     /// Unless the text `isName`, the number's own page or error says more than a search that stopped early.
-    func results(for text: String, isName: Bool, _ request: PageRequest) async -> Model? {
+    func results(for text: String, isName: Bool, _ request: PageRequest) async -> Display? {
         guard (2...100).contains(text.count), text.contains(where: { $0.isLetter || $0.isNumber }) else { return nil }
         let query = "?q=" + text.percentEncoded
         let carriers = carriers(text, request)
@@ -49,12 +49,12 @@ struct SiteSearch: Sendable {
         groups.append(Group(title: "Numbers", results: numbers, all: "/numbers" + query, isComplete: areAll))
         return [
             "available": (try? NumberPattern(contains: text)) == nil ? "" : "/find?contains=" + text.percentEncoded,
-            "groups": groups.filter { !$0.results.isEmpty || !$0.isComplete }.map { group -> Model in
+            "groups": groups.filter { !$0.results.isEmpty || !$0.isComplete }.map { group -> Display in
                 [
                     "heading": group.title, "isPartial": !group.isComplete,
                     "all": group.results.count > Self.shown || !group.isComplete ? group.all ?? "" : "",
                     "results": group.results.prefix(Self.shown).map {
-                        ["text": $0.text, "detail": $0.detail, "path": $0.path] as Model
+                        ["text": $0.text, "detail": $0.detail, "path": $0.path] as Display
                     },
                 ]
             },
@@ -141,7 +141,7 @@ struct SiteSearch: Sendable {
     private func holdings(_ text: String, _ request: PageRequest) async -> Scanned<[Result]> {
         var query = HoldingsQuery(limit: Self.shown + 1)
         query.text = SearchText(text)
-        guard query.text != nil, let caller = request.caller, PageRoute.admits(caller, .operation(.listHoldings)),
+        guard query.text != nil, let caller = request.caller, PageHandler.admits(caller, .operation(.listHoldings)),
             let page = try? await numbers.list(query, caller: caller)
         else { return .complete([]) }
         let results = page.items.map(\.record).map { record in

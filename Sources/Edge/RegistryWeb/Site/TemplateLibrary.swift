@@ -17,10 +17,10 @@ package final class TemplateLibrary: Sendable {
     }
 
     /// `name` is the template's file name without the extension.
-    func render(_ name: String, _ model: Model, isAmerican: Bool = true) -> String {
+    func render(_ name: String, _ display: Display, isAmerican: Bool = true) -> String {
         do {
             let parsed: MustacheLibrary = try library(with: name, isAmerican: isAmerican)
-            return parsed.render(Blank.replacing(model), withTemplate: name) ?? ""
+            return parsed.render(Blank.replacing(display), withTemplate: name) ?? ""
         } catch {
             // Only somebody who is editing a template sees this, because a test parses them all.
             return Markup.escape("The template \(name) can't be read: \(error)")

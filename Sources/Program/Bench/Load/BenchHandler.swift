@@ -16,7 +16,7 @@ struct BenchLane: Sendable {
 }
 
 /// Drives one benchmark connection, sending the next request as soon as the previous response arrives.
-final class BenchHandler: ChannelInboundHandler {
+final class BenchChannelHandler: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
@@ -104,7 +104,7 @@ final class BenchHandler: ChannelInboundHandler {
         } else if response.status < 300 {
             done(operation)
         } else {
-            lane.tally.refused[BenchHandler.code(response), default: 0] += 1
+            lane.tally.refused[BenchChannelHandler.code(response), default: 0] += 1
         }
         let nanoseconds = (NIODeadline.now() - lane.start).nanoseconds
         lane.tally.latency.record(UInt64(clamping: nanoseconds / 1_000))

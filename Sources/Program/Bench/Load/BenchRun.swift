@@ -107,7 +107,7 @@ struct BenchRun: Sendable {
                         try channel.pipeline.syncOperations.addHandler(handler)
                     }
                     try channel.pipeline.syncOperations.addHandler(
-                        BenchHandler(plan: plan, requests: node.requests, lane: lane, ended: ended)
+                        BenchChannelHandler(plan: plan, requests: node.requests, lane: lane, ended: ended)
                     )
                 }
             }

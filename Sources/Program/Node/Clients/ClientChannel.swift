@@ -13,7 +13,7 @@ import NIOHTTPTypesHTTP1
 /// When a request with a long body arrives, this channel hands the connection over to Hummingbird. Handlers must not
 /// block for long.
 package struct ClientChannel: ServerChildChannel {
-    package typealias RequestHandler = @Sendable (Request, any Channel) async -> Response
+    package typealias Respond = @Sendable (Request, any Channel) async -> Response
 
     /// The per-connection state that the connection's task uses.
     package struct Value: ServerChildChannelValue {
@@ -22,7 +22,7 @@ package struct ClientChannel: ServerChildChannel {
         let departure: ClientDeparture
     }
 
-    let answer: RequestHandler
+    let answer: Respond
     private let connections: ConnectionTable
     private let streaming: HTTP1Channel
 
@@ -36,8 +36,8 @@ package struct ClientChannel: ServerChildChannel {
         return limits
     }
 
-    package init(connections: ConnectionTable, answer unlimited: @escaping RequestHandler) {
-        let answer: RequestHandler = { request, channel in
+    package init(connections: ConnectionTable, answer unlimited: @escaping Respond) {
+        let answer: Respond = { request, channel in
             if connections.hasRoomForRequest || Self.healthChecks.contains(request.uri.path) {
                 return await unlimited(request, channel)
             }

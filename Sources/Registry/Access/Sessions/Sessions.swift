@@ -12,7 +12,7 @@ public struct Authentication: Sendable {
 /// Authenticates logged-in users and API keys.
 public final class Sessions: Sendable {
     let records: Records
-    let orderBook: OrderBook
+    let portOrderBook: PortOrderBook
     let apiKeys: APIKeys
     let secrets: Secrets
     let messenger: any Messenger
@@ -22,7 +22,7 @@ public final class Sessions: Sendable {
 
     init(
         records: Records,
-        orderBook: OrderBook,
+        portOrderBook: PortOrderBook,
         apiKeys: APIKeys,
         secrets: Secrets,
         messenger: any Messenger,
@@ -30,7 +30,7 @@ public final class Sessions: Sendable {
         identityProviders: IdentityProviders
     ) {
         self.records = records
-        self.orderBook = orderBook
+        self.portOrderBook = portOrderBook
         self.apiKeys = apiKeys
         self.secrets = secrets
         self.messenger = messenger
@@ -103,7 +103,7 @@ public final class Sessions: Sendable {
                 record = try? await records.read(key, as: NumberRecord.self)
             }
             // A port that names a customer ends the session when it is due, which can be before it is stored.
-            guard let record = record.map({ orderBook.locallySettled($0, at: now) }), record.gusi == gusi else {
+            guard let record = record.map({ portOrderBook.locallySettled($0, at: now) }), record.gusi == gusi else {
                 return nil
             }
             return record.holds(session, at: now) ? record.subscriber : nil

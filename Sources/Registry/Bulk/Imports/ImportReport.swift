@@ -26,7 +26,7 @@ public struct ImportReport: Sendable {
     package var released: [TelephoneNumber] = []
     /// How many numbers leave their customer without being released.
     package var moved: Int = 0
-    /// The ID by which an order can reclaim those numbers.
+    /// The ID by which a job can reclaim those numbers.
     package var releasedBy: RequestID?
     /// In a file that names customers, how many of its numbers in service end up without one.
     package var withoutCustomer = 0

@@ -24,7 +24,7 @@ package struct KeptMapping: Hashable, Sendable {
 }
 
 /// A carrier's mappings are one register among the jobs', with the most recent first.
-extension Orders {
+extension Jobs {
     private static let mappingCount: Int = 20
     private static let mappingBytes: Int = 32_000
 

@@ -3,7 +3,7 @@ import Paxos
 import Replication
 import Wire
 
-extension Orders {
+extension Jobs {
     private typealias OpenRow = (row: ImportedRow, item: Item)
     private typealias AnsweredRow = (row: ImportedRow, answer: BulkAnswer<NumberRecord>)
 

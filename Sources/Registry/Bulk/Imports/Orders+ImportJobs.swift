@@ -4,7 +4,7 @@ import Replication
 import Wire
 
 /// What the cluster knows about imports. Only the node that took a file works on it.
-extension Orders {
+extension Jobs {
     /// How often a running import's record is written. After six silent periods, its node counts as dead.
     package static let importHeartbeat: Duration = .seconds(5)
 

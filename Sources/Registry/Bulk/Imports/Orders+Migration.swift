@@ -40,7 +40,7 @@ private struct InventoryMigrationReport {
     var unrouted = RouteFindings()
 }
 
-extension Orders {
+extension Jobs {
     /// Migrates numbers from another system's inventory. No two rows have the same number.
     ///
     /// Rows that match the existing records change nothing, so it is safe to repeat a migration.

@@ -5,13 +5,13 @@ import Replication
 ///
 /// Each distinct outcome has a line, and so has each run of numbers: the first number, the count and the outcome's index.
 struct JobResults {
-    let step: OrderJob.Step
-    var results: [OrderReport.Result]
+    let step: BulkJob.Step
+    var results: [JobReport.Result]
 
-    private static let steps: [OrderJob.Step] = [.checking, .working, .undoing]
+    private static let steps: [BulkJob.Step] = [.checking, .working, .undoing]
 
-    static func key(_ job: OrderJob, part: Int) -> RegisterKey {
-        OrderPlan.key("results \(job.caller.principal) \(job.requestID) \(part)")
+    static func key(_ job: BulkJob, part: Int) -> RegisterKey {
+        JobPlan.key("results \(job.caller.principal) \(job.requestID) \(part)")
     }
 
     /// Returns what to store, or `nil` if another node has taken the job to a later step.
@@ -50,10 +50,10 @@ struct JobResults {
 extension JobResults {
     init?(content: [UInt8]) {
         guard let lines = JobLines(String(decoding: content, as: UTF8.self)),
-            let step = lines["job-results"]?.first.flatMap(OrderJob.Step.init)
+            let step = lines["job-results"]?.first.flatMap(BulkJob.Step.init)
         else { return nil }
         self.init(step: step, results: [])
-        let outcomes = lines.all("o").map(OrderReport.Outcome.init(words:))
+        let outcomes = lines.all("o").map(JobReport.Outcome.init(words:))
         for run in lines.all("n") {
             guard run.count == 3, let first = TelephoneNumber(digits: run[0]), let count = UInt16(run[1]),
                 let index = Int(run[2]), outcomes.indices.contains(index)
@@ -63,7 +63,7 @@ extension JobResults {
     }
 }
 
-extension OrderReport.Outcome {
+extension JobReport.Outcome {
     fileprivate var words: [String] {
         switch self {
         case .done(let version): ["done", "\(version)"]

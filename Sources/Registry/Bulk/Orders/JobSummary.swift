@@ -2,13 +2,13 @@ import Numbering
 import Replication
 import Wire
 
-/// An entry in the list of jobs: a background order, an order that ran while its client waited, or an import.
+/// An entry in the list of jobs: a background job, a job that ran while its client waited, or an import.
 ///
-/// A background order's summary comes from its job. The others have no job, so their summary is a record of its own,
-/// stored and erased like a job. A summary names the fields that an order set, but not their values.
+/// A background job's summary comes from its `BulkJob`. The others have none, so their summary is a record of its own,
+/// stored and erased like a job. A summary names the fields that a job set, but not their values.
 public struct JobSummary: Equatable, Sendable {
     public let id: RequestID
-    /// An order's operation, or an `ImportKind.jobName`.
+    /// A job's operation, or an `ImportKind.jobName`.
     public let kind: String
     /// The account or API key that started the job.
     public let actor: String
@@ -18,8 +18,8 @@ public struct JobSummary: Equatable, Sendable {
     public let createdAt: Timestamp
     public package(set) var updatedAt: Timestamp
     public internal(set) var fields: [String] = []
-    public internal(set) var step = OrderJob.Step.done
-    /// Whether there is an `OrderJob` with this ID, which has the result for each number.
+    public internal(set) var step = BulkJob.Step.done
+    /// Whether there is a `BulkJob` with this ID, which has the result for each number.
     public internal(set) var isBackground = false
     public package(set) var isDryRun = false
     public package(set) var total = 0
@@ -27,7 +27,7 @@ public struct JobSummary: Equatable, Sendable {
     /// The count of numbers or rows that were changed, or that a dry run would change.
     public package(set) var done = 0
     public package(set) var rejected = 0
-    /// `nil` for an order.
+    /// `nil` unless this is an import.
     package var importState: ImportState?
     package var file: String?
     /// The node that has an import's file and report.
@@ -40,7 +40,7 @@ public struct JobSummary: Equatable, Sendable {
     package var reasons: [String] = []
     /// A hash of the `Caller.principal` whose list has the job.
     let owner: String
-    /// See `OrderJob.company`.
+    /// See `BulkJob.company`.
     private(set) var company: String?
 
     package static let reasonLimit = 50
@@ -97,7 +97,7 @@ extension JobSummary {
         updatedAt = now
     }
 
-    package init(_ job: OrderJob) {
+    package init(_ job: BulkJob) {
         self.init(job.requestID, kind: job.operation.rawValue, by: job.caller, at: job.createdAt)
         (updatedAt, company) = (job.updatedAt, job.company)
         (carrier, isForeign) = (job.isForeign ? job.caller.ocn : nil, job.isForeign)
@@ -109,14 +109,14 @@ extension JobSummary {
 
     /// Decodes a summary or summarizes a job. Returns `nil` if the content is erased or this node cannot read it.
     init?(content: [UInt8]) {
-        if let job = OrderJob(content: content) {
+        if let job = BulkJob(content: content) {
             self.init(job)
             return
         }
         guard let text = String(validating: SealedJob(content: content)?.summary ?? content, as: UTF8.self),
             text.hasPrefix(Self.tag + "\n"),
             let lines = JobLines(text.dropFirst(Self.tag.utf8.count + 1)), let job = lines["job"], job.count >= 7,
-            let id = RequestID(job[0]), let step = OrderJob.Step(rawValue: job[4]), let created = Timestamp(job[5]),
+            let id = RequestID(job[0]), let step = BulkJob.Step(rawValue: job[4]), let created = Timestamp(job[5]),
             let updated = Timestamp(job[6]), let counts = lines["counts"]?.compactMap({ Int($0) }), counts.count >= 3
         else { return nil }
         self.init(id: id, kind: job[1], actor: job[2], createdAt: created, updatedAt: updated, owner: job[3])

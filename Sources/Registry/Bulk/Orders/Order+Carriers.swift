@@ -1,8 +1,8 @@
 import Numbering
 import Wire
 
-/// Keeps an administrator's order in a shared cluster from changing another company's numbers by accident.
-extension Order {
+/// Keeps an administrator's job in a shared cluster from changing another company's numbers by accident.
+extension JobSpec {
     /// Whether the selection can include the numbers of any carrier, without naming them.
     package var spansCarriers: Bool {
         switch selection {
@@ -12,14 +12,14 @@ extension Order {
         }
     }
 
-    /// The carriers that the order is for, as far as it says.
+    /// The carriers that the job is for, as far as it says.
     var namedCarriers: [OCN] {
         let filtered: OCN? = if case .holdings(let query) = selection { query.ocn } else { nil }
         return [ocn, filtered].compactMap(\.self) + (carriers ?? [])
     }
 
-    /// Returns the order for the carriers of the caller's company, unless it names a carrier or its numbers.
-    func limited(toCompanyOf caller: Caller) throws(RequestFailure) -> Order {
+    /// Returns the job for the carriers of the caller's company, unless it names a carrier or its numbers.
+    func limited(toCompanyOf caller: Caller) throws(RequestFailure) -> JobSpec {
         guard caller.role == .systemAdministrator, ocn == nil, carriers == nil, spansCarriers,
             let own = caller.boundary?.ownCarriers
         else { return self }
@@ -27,24 +27,24 @@ extension Order {
             let rule = "is required, because your company has no carrier of its own"
             throw .invalid("ocn", rule: rule)
         }
-        var order = self
-        order.carriers = Set(own)
-        return order
+        var spec = self
+        spec.carriers = Set(own)
+        return spec
     }
 }
 
-extension Order.Selection {
+extension JobSpec.Selection {
     /// Whether it selects by a release, which has named its numbers. See `HoldingsQuery.carriers`.
     var followsRelease: Bool {
         if case .holdings(let query) = self { query.release != nil } else { false }
     }
 }
 
-extension Orders {
+extension Jobs {
     private static let describedCarriers: Int = 20
 
     /// Returns whose numbers a trial would change, if the caller is a company's administrator.
-    func carriers(changedIn results: [OrderReport.Result], by caller: Caller) -> Set<OCN> {
+    func carriers(changedIn results: [JobReport.Result], by caller: Caller) -> Set<OCN> {
         guard caller.boundary != nil else { return [] }
         let carriers = results.filter(\.isDone).compactMap {
             $0.carrier ?? records.local(RegisterKeys.key($0.number), as: NumberRecord.self)?.record.ocn

@@ -1,8 +1,8 @@
 import Numbering
 import Replication
 
-/// A bulk operation on many numbers.
-public struct Order: Sendable {
+/// What a job is to do, and to which numbers.
+public struct JobSpec: Sendable {
     public enum Operation: String, CaseIterable, Sendable {
         case allocate
         case release
@@ -37,14 +37,14 @@ public struct Order: Sendable {
         }
     }
 
-    /// The numbers that the order applies to.
+    /// The numbers that the job applies to.
     public enum Selection: Sendable {
         case numbers([TelephoneNumber])
         case range(first: TelephoneNumber, count: Int)
         case block(BlockPrefix)
         /// The registry picks available numbers. This selection applies only to allocations.
         case matching(AvailableQuery, count: Int)
-        /// The order applies to the held numbers that match a list query. This selection is available only for jobs,
+        /// The job applies to the held numbers that match a list query. This selection is only for background jobs,
         /// and cannot be used to allocate numbers.
         case holdings(HoldingsQuery)
         /// What the job `undone` has changed. This selection is available only for jobs.
@@ -55,7 +55,7 @@ public struct Order: Sendable {
     public var selection: Selection
     /// The carrier that receives the numbers, or `nil` for the caller's carrier.
     public var ocn: OCN?
-    /// The carriers of the author's company when it placed the order, if the order covers only those.
+    /// The carriers of the author's company when it placed the job, if the job covers only those.
     var carriers: Set<OCN>?
     /// The ID of the job to undo.
     package var undone: RequestID?
@@ -67,8 +67,8 @@ public struct Order: Sendable {
     package var days: Int?
     /// Whether to report what would happen without writing anything.
     public var isDryRun: Bool
-    /// Whether the order must succeed completely. If a preliminary check finds an unavailable number, nothing is
-    /// allocated. If another caller takes a number after that check, the numbers that the order has already allocated
+    /// Whether the job must succeed completely. If a preliminary check finds an unavailable number, nothing is
+    /// allocated. If another caller takes a number after that check, the numbers that the job has already allocated
     /// are released.
     public var isAllOrNothing: Bool
 
@@ -89,10 +89,10 @@ public struct Order: Sendable {
     }
 }
 
-/// How an order ended.
-public struct OrderReport: Sendable {
+/// How a job ended.
+public struct JobReport: Sendable {
     public enum State: String, Sendable {
-        /// The order was carried out. The results show the outcome for each number.
+        /// The job was carried out. The results show the outcome for each number.
         case done
         /// Nothing was attempted, because this was a dry run or some numbers were unavailable.
         case notDone = "not-done"
@@ -116,7 +116,7 @@ public struct OrderReport: Sendable {
 
         public var isDone: Bool { outcome.isDone }
 
-        /// The result to report when the order could not be filled completely.
+        /// The result to report when the job could not be filled completely.
         var skipped: Result { isDone ? Result(number: number, outcome: .skipped) : self }
     }
 
@@ -126,7 +126,7 @@ public struct OrderReport: Sendable {
         case rejected(Refusal)
         /// The allocation was taken back, so the number is free again.
         case released
-        /// The number was available, but the all-or-nothing order failed.
+        /// The number was available, but the all-or-nothing job failed.
         case skipped
         /// The outcome is unknown. Retry with the same request ID to learn the outcome.
         case unknown
@@ -143,13 +143,13 @@ public struct OrderReport: Sendable {
 }
 
 extension RequestFailure {
-    /// An order reports a lack of quorum, whatever kept this node from storing its job or plan.
-    var ofOrder: RequestFailure {
+    /// A job reports a lack of quorum, whatever kept this node from storing it or its plan.
+    var ofJob: RequestFailure {
         if case .unavailable = self { .unavailable(.noQuorum) } else { self }
     }
 }
 
-extension Order.Selection {
+extension JobSpec.Selection {
     /// How many numbers are selected, or `nil` for a filter, whose numbers are unknown until they are listed.
     package var count: Int? {
         switch self {
@@ -160,7 +160,7 @@ extension Order.Selection {
         }
     }
 
-    /// Returns the plan by which the order's fields are read. Among several countries, the home country decides.
+    /// Returns the plan by which the job's fields are read. Among several countries, the home country decides.
     package func plan(under policy: NumberingPolicy) -> NumberingPlan? {
         let home = policy.homePlan
         switch self {

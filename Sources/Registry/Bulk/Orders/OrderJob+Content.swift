@@ -4,7 +4,7 @@ import Wire
 
 /// Encodes a job as the content of a version. Each line has a name and percent-encoded values, such as `range
 /// 12122200000`.
-extension OrderJob {
+extension BulkJob {
     private static let tag = "order-job 1"
     /// The tag that earlier releases gave to a job with `carriers`.
     private static let limitedTag: String = "order-job 2"
@@ -75,7 +75,7 @@ extension OrderJob {
             let tag = [Self.tag, Self.limitedTag].first(where: { text.hasPrefix($0 + "\n") }),
             let lines = JobLines(text.dropFirst(tag.utf8.count + 1)),
             let requestID = lines["request"]?.first.flatMap({ RequestID($0) }), let caller = Self.caller(lines),
-            let operation = lines["operation"]?.first.flatMap(Order.Operation.init),
+            let operation = lines["operation"]?.first.flatMap(JobSpec.Operation.init),
             let selection = Self.selection(lines), let changes = Self.changes(lines),
             let createdAt = lines["created"]?.first.flatMap({ Timestamp($0) }),
             let step = lines["step"], step.count == 3, let name = Step(rawValue: step[0]), let position = Int(step[1]),

@@ -1,17 +1,17 @@
 import Numbering
 import Replication
 
-/// An order that runs in the background. A job has its own record, so any node can continue the job.
+/// A job that runs in the background. It has its own record, so any node can continue it.
 ///
 /// If two nodes repeat the same work, the work takes effect only once, because each number's record stores the request
 /// ID. The job stores its progress, and `JobResults` what became of each number.
-public struct OrderJob: Equatable, Sendable {
-    /// An order's progress.
+public struct BulkJob: Equatable, Sendable {
+    /// A job's progress.
     public enum Step: String, CaseIterable, Sendable {
         /// The matching numbers are being stored, so that every node works on the same numbers.
         case listing
         /// The job is checking that all numbers are available. This step runs in dry runs and at the start of
-        /// all-or-nothing orders.
+        /// all-or-nothing jobs.
         case checking
         case working
         /// The job is releasing the numbers that it allocated.
@@ -59,7 +59,7 @@ public struct OrderJob: Equatable, Sendable {
         public var unknown = 0
         public var unavailable = 0
 
-        mutating func add(_ outcome: OrderReport.Outcome, isDryRun: Bool) {
+        mutating func add(_ outcome: JobReport.Outcome, isDryRun: Bool) {
             switch outcome {
             case .done: if isDryRun { possible += 1 } else { done += 1 }
             case .rejected: rejected += 1
@@ -76,7 +76,7 @@ public struct OrderJob: Equatable, Sendable {
     public private(set) var requestID: RequestID
     /// The author. It has its company's boundary only while a part runs, because that is not stored.
     var caller: Caller
-    public let operation: Order.Operation
+    public let operation: JobSpec.Operation
     let selection: Selection
     let ocn: OCN?
     private(set) var changes: NumberChanges
@@ -88,7 +88,7 @@ public struct OrderJob: Equatable, Sendable {
     /// The customers that the filter and the fields named when the job was placed. A reference can pass to another.
     var selectedCustomer: CustomerID?
     var newCustomer: CustomerID?
-    /// See `Order.carriers`.
+    /// See `JobSpec.carriers`.
     var carriers: Set<OCN>?
     /// The member company for which the job is sealed. See `SealedJob`.
     var company: String?
@@ -116,7 +116,7 @@ public struct OrderJob: Equatable, Sendable {
     package internal(set) var customers = CustomerCounts()
     /// What a dry run would do to the calls of the numbers that it has checked.
     package var routes = RouteImpact()
-    /// See `OrderReport.carriers`.
+    /// See `JobReport.carriers`.
     package internal(set) var changedCarriers: Set<OCN> = []
     /// How many numbers have got each warning.
     var warned: [RouteWarning.Kind: Int] = [:]
@@ -141,23 +141,23 @@ public struct OrderJob: Equatable, Sendable {
 
     var request: RegistryRequest { RegistryRequest(id: requestID, caller: caller).asJob(since: createdAt) }
 
-    /// Returns the order for a subset of the job's numbers.
-    func order(_ selection: Order.Selection) -> Order {
-        var order = Order(
+    /// Returns the spec for a subset of the job's numbers.
+    func spec(_ selection: JobSpec.Selection) -> JobSpec {
+        var spec = JobSpec(
             operation: operation,
             selection: selection,
             ocn: ocn,
             changes: newCustomer.map(changes.naming) ?? changes
         )
-        (order.locks, order.days) = (locks, days)
-        order.isDryRun = step.isTrial
-        if case .job(let id) = self.selection { order.undone = id }
+        (spec.locks, spec.days) = (locks, days)
+        spec.isDryRun = step.isTrial
+        if case .job(let id) = self.selection { spec.undone = id }
         // A release can have covered more carriers, and only the query tells whose release it was.
-        if !wholeSelection.followsRelease { order.carriers = carriers }
-        return order
+        if !wholeSelection.followsRelease { spec.carriers = carriers }
+        return spec
     }
 
-    private var wholeSelection: Order.Selection {
+    private var wholeSelection: JobSpec.Selection {
         switch selection {
         case .range(let first): .range(first: first, count: total)
         case .matching(let query): .matching(query, count: total)
@@ -174,28 +174,28 @@ public struct OrderJob: Equatable, Sendable {
     }
 
     /// Returns the job for an administrator who doesn't own it. Owners choose their IDs, so only the key is unique.
-    func foreign(_ key: RegisterKey) -> OrderJob {
+    func foreign(_ key: RegisterKey) -> BulkJob {
         var job = self
         (job.requestID, job.changes, job.isForeign) = (RequestID(key.text) ?? requestID, .none, true)
         return job
     }
 
-    /// A copy of the job's order with the dry-run option turned off, for use after a successful dry run.
-    public var carriedOut: Order {
-        var order = order(wholeSelection)
-        (order.isDryRun, order.isAllOrNothing) = (false, isAllOrNothing)
-        return order
+    /// A copy of the job's spec with the dry-run option turned off, for use after a successful dry run.
+    public var carriedOut: JobSpec {
+        var spec = spec(wholeSelection)
+        (spec.isDryRun, spec.isAllOrNothing) = (false, isAllOrNothing)
+        return spec
     }
 
     /// Whether this is the same job at the same position, ignoring any cancellation request.
-    func isAt(_ other: OrderJob) -> Bool {
+    func isAt(_ other: BulkJob) -> Bool {
         var own = self
         (own.isCancelled, own.problem) = (other.isCancelled, other.problem)
         return own == other
     }
 
-    /// Whether a retried request describes the same order.
-    func isSameOrder(as other: OrderJob) -> Bool {
+    /// Whether a retried request describes the same job.
+    func isSameJob(as other: BulkJob) -> Bool {
         operation == other.operation && hasSameSelection(as: other) && ocn == other.ocn && changes == other.changes
             && locks == other.locks && days == other.days && isDryRun == other.isDryRun
             && isAllOrNothing == other.isAllOrNothing
@@ -203,7 +203,7 @@ public struct OrderJob: Equatable, Sendable {
 
     /// Whether two jobs select the same numbers. Only a query's filters are stored and compared, because restrictions
     /// from the caller's role are reapplied whenever the query runs.
-    private func hasSameSelection(as other: OrderJob) -> Bool {
+    private func hasSameSelection(as other: BulkJob) -> Bool {
         guard case .holdings(let own) = selection, case .holdings(let others) = other.selection else {
             return selection == other.selection
         }
@@ -217,21 +217,21 @@ public struct OrderJob: Equatable, Sendable {
     }
 }
 
-extension OrderJob {
-    init(_ order: Order, _ request: RegistryRequest, selection: Selection, total: Int, node: UInt16, now: Timestamp) {
+extension BulkJob {
+    init(_ spec: JobSpec, _ request: RegistryRequest, selection: Selection, total: Int, node: UInt16, now: Timestamp) {
         requestID = request.id
         caller = request.caller
-        operation = order.operation
+        operation = spec.operation
         self.selection = selection
-        ocn = order.ocn
-        carriers = order.carriers
-        changes = order.changes
-        (locks, days) = (order.locks, order.days)
-        isDryRun = order.isDryRun
-        isAllOrNothing = order.isAllOrNothing
+        ocn = spec.ocn
+        carriers = spec.carriers
+        changes = spec.changes
+        (locks, days) = (spec.locks, spec.days)
+        isDryRun = spec.isDryRun
+        isAllOrNothing = spec.isAllOrNothing
         createdAt = now
         step =
-            if case .holdings = selection { .listing } else { Self.firstStep(order.isDryRun || order.isAllOrNothing) }
+            if case .holdings = selection { .listing } else { Self.firstStep(spec.isDryRun || spec.isAllOrNothing) }
         self.total = total
         self.node = node
         updatedAt = now

@@ -2,26 +2,26 @@ import Numbering
 import Replication
 import Wire
 
-/// The numbers that an order picked, stored in their own record.
+/// The numbers that a job picked, stored in their own record.
 ///
 /// Without the plan, a retry would pick and allocate different numbers. The plan is append-only: if another caller
 /// allocates a planned number first, a replacement is appended. The record contains a tag, the request digest and the
 /// numbers in the sequence in which they were picked. Each number is stored as its difference from the previous number,
 /// in base-128 zigzag encoding.
-package struct OrderPlan: Equatable {
+package struct JobPlan: Equatable {
     var digest: UInt32
     package var numbers: [TelephoneNumber]
 
     private static let tag = Array("plan1".utf8)
 
-    /// Returns the record key of an order plan that belongs to one API key or account. `part` is 0 except for the parts
+    /// Returns the record key of a job plan that belongs to one API key or account. `part` is 0 except for the parts
     /// of a job.
     static func key(_ request: RegistryRequest, part: Int) -> RegisterKey {
         key("\(request.caller.actor) \(request.id)" + (part == 0 ? "" : " \(part)"))
     }
 
-    /// Returns the shared register key of an order's plan. All of the carrier's API keys and accounts share this
-    /// register key, so any of them can retry the order.
+    /// Returns the shared register key of a job's plan. All of the carrier's API keys and accounts share this
+    /// register key, so any of them can retry the job.
     static func sharedKey(_ request: RegistryRequest) -> RegisterKey {
         key("\(request.caller.principal) \(request.id)")
     }

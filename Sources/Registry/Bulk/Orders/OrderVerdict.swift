@@ -4,7 +4,7 @@ import Replication
 
 /// The stored outcome of an all-or-nothing allocation. Its attempts can overlap or come days apart, and see different
 /// results. The first to reach a verdict decides for all of them.
-struct OrderVerdict {
+struct JobVerdict {
     enum State: String {
         case open, kept, undone
 
@@ -14,10 +14,10 @@ struct OrderVerdict {
     private let records: Records
     private let key: RegisterKey
 
-    /// `numbers` is empty if the order can replace some of its numbers.
+    /// `numbers` is empty if the job can replace some of its numbers.
     init(on numbers: [TelephoneNumber], _ request: RegistryRequest, in records: Records) {
         self.records = records
-        key = OrderPlan.key(
+        key = JobPlan.key(
             "verdict \(request.caller.principal) \(request.id) " + numbers.map(\.digits).joined(separator: " ")
         )
     }

@@ -2,9 +2,9 @@ import Numbering
 import Paxos
 
 /// Decides which member company's nodes read and run a job.
-extension Orders {
+extension Jobs {
     /// Has a new job sealed if it needs private data, or refuses it if this node lacks a key for that.
-    func keepPrivate(_ job: inout OrderJob) throws(RequestFailure) {
+    func keepPrivate(_ job: inout BulkJob) throws(RequestFailure) {
         guard job.touchesPrivateData, case let holders = keyHolders(of: job), !holders.isEmpty else { return }
         if let other = holders.first(where: { !records.keyring.has($0.key) }) {
             throw .rejected(.sealed(company: other.company))
@@ -19,7 +19,7 @@ extension Orders {
     ///
     /// Another company's node takes over no job, because even a reclaim can need the key. It runs one that was placed
     /// there, unless the job needs data that is sealed by now.
-    func mayRun(_ job: OrderJob) -> Bool {
+    func mayRun(_ job: BulkJob) -> Bool {
         guard job.company == nil, case let holders = keyHolders(of: job), !holders.isEmpty else { return true }
         if job.touchesPrivateData { return records.keyring.has(holders[0].key) }
         return job.node == records.node || holders.contains { records.keyring.has($0.key) }
@@ -31,7 +31,7 @@ extension Orders {
     }
 
     /// Those companies of the job's carriers, and then of its author, that seal their data.
-    private func keyHolders(of job: OrderJob) -> [KeyDirectory.Holder] {
+    private func keyHolders(of job: BulkJob) -> [KeyDirectory.Holder] {
         guard let directory = records.tables.companies.keys else { return [] }
         // A job doesn't store the company of an administrator.
         let author = job.caller.role.isForAllCarriers ? records.author(named: job.caller.actor) : nil
@@ -40,7 +40,7 @@ extension Orders {
     }
 }
 
-extension OrderJob {
+extension BulkJob {
     var touchesPrivateData: Bool {
         guard !changes.touchesPrivateData else { return true }
         guard case .holdings(let query) = selection else { return false }

@@ -4,7 +4,7 @@ import Paxos
 import Replication
 
 /// Jobs on held numbers that are selected by filters.
-extension Orders {
+extension Jobs {
     /// Returns the numbers in one part of a job. The list of numbers is stored only once, so the list stays the same
     /// even if the numbers' records change or another node continues the job. Unless the job `isNew`, a number must also
     /// have matched when the job was placed.
@@ -12,7 +12,7 @@ extension Orders {
     /// - Throws: An error if too few nodes are reachable.
     func listedPart(
         _ part: Int,
-        of job: OrderJob,
+        of job: BulkJob,
         _ query: HoldingsQuery,
         isNew: Bool = false
     ) async throws(RequestFailure) -> [TelephoneNumber] {
@@ -32,8 +32,8 @@ extension Orders {
         }
         // The filters are applied to the local replica. Each command checks again whose number it is.
         var found: [TelephoneNumber] = []
-        while found.count < OrderJob.partSize {
-            query.limit = OrderJob.partSize - found.count
+        while found.count < BulkJob.partSize {
+            query.limit = BulkJob.partSize - found.count
             let answer = await Answer.of { try await numbers.list(query, caller: job.caller) }
             try refuse(answer.refusal)
             guard let page = answer.value else { throw .unavailable(.noQuorum) }
@@ -45,8 +45,8 @@ extension Orders {
             query.after = next
         }
         // The job already records the request, so the plan needs no digest.
-        let content = OrderPlan(digest: 0, numbers: found).content
-        let key = OrderPlan.key(job.request, part: part + 1)
+        let content = JobPlan(digest: 0, numbers: found).content
+        let key = JobPlan.key(job.request, part: part + 1)
         // If another node wrote the plan first, use the numbers in that node's plan.
         guard let version = try? await records.writeOnce(key, content) else { throw .unavailable(.noQuorum) }
         return try Self.numbers(version)
@@ -69,15 +69,15 @@ extension Orders {
     /// Returns the numbers in one part of a job from a quorum read, or `nil` if they have not been stored yet.
     ///
     /// - Throws: An error if too few nodes are reachable.
-    func writtenPart(_ part: Int, of job: OrderJob) async throws(RequestFailure) -> [TelephoneNumber]? {
-        let key = OrderPlan.key(job.request, part: part + 1)
+    func writtenPart(_ part: Int, of job: BulkJob) async throws(RequestFailure) -> [TelephoneNumber]? {
+        let key = JobPlan.key(job.request, part: part + 1)
         let outcome = await records.registers.read(key, timeout: records.limits.commandTimeout)
         guard let version = try outcome.agreedVersion() else { return nil }
         return try Self.numbers(version)
     }
 
     private static func numbers(_ version: Version) throws(RequestFailure) -> [TelephoneNumber] {
-        guard let plan = OrderPlan(content: version.content) else { throw .unavailable(.noQuorum) }
+        guard let plan = JobPlan(content: version.content) else { throw .unavailable(.noQuorum) }
         return plan.numbers
     }
 }

@@ -2,9 +2,9 @@ import Numbering
 import Replication
 import Wire
 
-/// What an order does to each of its numbers.
-extension Orders {
-    /// One number of an order, with its command, or with a refusal that makes the command unnecessary.
+/// What a job does to each of its numbers.
+extension Jobs {
+    /// One number of a job, with its command, or with a refusal that makes the command unnecessary.
     struct Item {
         var number: TelephoneNumber
         var command: Command<NumberRecord>
@@ -14,17 +14,17 @@ extension Orders {
         /// Whether the quota could not be checked, so the command must not run.
         var isUnavailable = false
         /// The `PortOrderExit` that removes the number from its port order, or `nil` if the action does not end ports.
-        /// All items of an order share the same `PortOrderExit`.
+        /// All items of a job share the same `PortOrderExit`.
         var exit: PortOrderExit?
 
         var usesQuota: Bool { refusal == nil && countedFor != nil }
 
         /// The outcome of an item whose command is not run.
-        var earlyOutcome: OrderReport.Outcome? {
+        var earlyOutcome: JobReport.Outcome? {
             refusal.map { .rejected($0) } ?? (isUnavailable ? .unavailable : nil)
         }
 
-        /// Leaves the number alone unless it has the carrier and customer that the order is for.
+        /// Leaves the number alone unless it has the carrier and customer that the job is for.
         mutating func require(
             _ ocn: OCN?,
             _ customer: CustomerName? = nil,
@@ -75,7 +75,7 @@ extension Orders {
     }
 
     /// Refunds the quota for numbers that were counted but not allocated.
-    func giveBack(_ items: [Item], _ results: [OrderReport.Result]) async {
+    func giveBack(_ items: [Item], _ results: [JobReport.Result]) async {
         var counts: [OCN: Int] = [:]
         for (item, result) in zip(items, results) where result.outcome.isRejected || result.outcome == .unavailable {
             if let ocn = item.countedFor { counts[ocn, default: 0] += 1 }
@@ -83,62 +83,62 @@ extension Orders {
         for (ocn, count) in counts { await numbers.refund(count, to: ocn) }
     }
 
-    /// Builds an order's commands for some numbers, and passes them to `work`, which tries or runs them.
+    /// Builds a job's commands for some numbers, and passes them to `work`, which tries or runs them.
     func deciding<Value>(
-        _ order: Order,
+        _ spec: JobSpec,
         _ list: [TelephoneNumber],
         _ request: RegistryRequest,
         _ work: ([Item]) async -> Value
     ) async throws(RequestFailure) -> Value {
-        let (claims, ocn) = (order.operation.isTaking ? list : [], order.ocn ?? request.caller.ocn)
+        let (claims, ocn) = (spec.operation.isTaking ? list : [], spec.ocn ?? request.caller.ocn)
         let doubts = numbers.doubts(
             about: claims.lazy.map { ($0, ocn) },
-            order.changes.alternativeProvider.map { [$0] } ?? []
+            spec.changes.alternativeProvider.map { [$0] } ?? []
         )
         return try await records.deciding(confirming: doubts) { () async throws(RequestFailure) in
-            var items = try await items(order, list, request)
-            if let ocn = order.ocn, !order.operation.isTaking, request.caller.role == .systemAdministrator {
+            var items = try await items(spec, list, request)
+            if let ocn = spec.ocn, !spec.operation.isTaking, request.caller.role == .systemAdministrator {
                 guard await records.ocn(ocn) != nil else { throw .rejected(.ocnUnknown(ocn)) }
                 for index in items.indices { items[index].require(ocn, at: records.now) }
             }
-            if let carriers = order.carriers {
+            if let carriers = spec.carriers {
                 for index in items.indices { items[index].require(nil, among: carriers, at: records.now) }
             }
             return await work(items)
         }
     }
 
-    /// Returns an order's fields, with its postal code located and its customer resolved.
-    func changes(of order: Order, _ list: [TelephoneNumber], _ request: RegistryRequest) async throws(RequestFailure)
+    /// Returns a job's fields, with its postal code located and its customer resolved.
+    func changes(of spec: JobSpec, _ list: [TelephoneNumber], _ request: RegistryRequest) async throws(RequestFailure)
         -> NumberChanges
     {
         let (changes, ocn) = (
-            await numbers.located(order.changes, for: list), request.caller.customerDirectory(for: order.ocn)
+            await numbers.located(spec.changes, for: list), request.caller.customerDirectory(for: spec.ocn)
         )
         return try await requesting { try await numbers.customers.naming(changes, at: ocn, for: list, request) }
     }
 
     private func items(
-        _ order: Order,
+        _ spec: JobSpec,
         _ numbers: [TelephoneNumber],
         _ request: RegistryRequest
     ) async throws(RequestFailure) -> [Item] {
         let context = records.context(request)
-        var order = order
-        if order.operation.isTaking { _ = try holder(order, request) }
-        order.changes = try await changes(of: order, numbers, request)
+        var spec = spec
+        if spec.operation.isTaking { _ = try holder(spec, request) }
+        spec.changes = try await changes(of: spec, numbers, request)
         let rule = await self.numbers.routes.rule(
-            for: order.changes.routingNumber,
+            for: spec.changes.routingNumber,
             at: request.caller.carrier,
             routing: numbers.first
         )
-        switch order.operation {
+        switch spec.operation {
         case .allocate:
-            return allocations(of: numbers, to: try holder(order, request), order.changes, rule, context)
+            return allocations(of: numbers, to: try holder(spec, request), spec.changes, rule, context)
         case .reserve:
-            let (ocn, days): (OCN, Int) = (try holder(order, request), order.days ?? ReserveNumber.standardDays)
+            let (ocn, days): (OCN, Int) = (try holder(spec, request), spec.days ?? ReserveNumber.standardDays)
             let items: [Item] = numbers.map { number in
-                let reserve = self.numbers.reservation(of: number, for: ocn, days: days, order.changes, context)
+                let reserve = self.numbers.reservation(of: number, for: ocn, days: days, spec.changes, context)
                 let command = Command(key: RegisterKeys.key(number), decide: reserve.decide)
                 return Item(
                     number: number,
@@ -147,31 +147,31 @@ extension Orders {
                     countedFor: self.numbers.quotaHolder(number, ocn, reserve.claim.facts, context)
                 )
             }
-            if order.changes.customer != nil, !order.isDryRun || !records.isUpgraded {
+            if spec.changes.customer != nil, !spec.isDryRun || !records.isUpgraded {
                 try await self.numbers.prepare(toReserveBy: items.map(\.command))
             }
             return items
         case .release:
             return numbers.map { Item(number: $0, command: self.numbers.releaseCommand($0, context: context)) }
         case .update:
-            let refusal = self.numbers.refusal(of: order.changes)
+            let refusal = self.numbers.refusal(of: spec.changes)
             return numbers.map { number in
-                let update = self.numbers.updating(number, changes: order.changes, context: context)
+                let update = self.numbers.updating(number, changes: spec.changes, context: context)
                 let command = Command(key: RegisterKeys.key(number), decide: update.decide).obeying(rule)
                 return Item(number: number, command: command, refusal: self.numbers.earlyRefusal(refusal, of: command))
             }
-        case .lock: return await items(.lock(order.locks), numbers, context)
-        case .unlock: return await items(.unlock(order.locks), numbers, context)
+        case .lock: return await items(.lock(spec.locks), numbers, context)
+        case .unlock: return await items(.unlock(spec.locks), numbers, context)
         case .suspend: return await items(.suspend, numbers, context)
         case .resume: return await items(.resume, numbers, context)
         case .undo:
-            guard let id = order.undone else { throw .invalid("undoes", rule: "is required") }
-            try refuse(denial(of: order, to: request.caller))
-            let undos = Undos(id, request, self.numbers, isTrial: order.isDryRun || records.isDryRun)
+            guard let id = spec.undone else { throw .invalid("undoes", rule: "is required") }
+            try refuse(denial(of: spec, to: request.caller))
+            let undos = Undos(id, request, self.numbers, isTrial: spec.isDryRun || records.isDryRun)
             guard let commands = try? await undos.commands(for: numbers) else { throw .unavailable(.noQuorum) }
             return zip(numbers, commands).map { Item(number: $0, command: $1) }
         case .reclaim:
-            let (ocn, isTrial) = (order.ocn ?? request.caller.ocn, order.isDryRun || records.isDryRun)
+            let (ocn, isTrial) = (spec.ocn ?? request.caller.ocn, spec.isDryRun || records.isDryRun)
             let reclaims = Reclaims(numbers: self.numbers, context: context, ocn: ocn, isTrial: isTrial)
             guard let commands = try? await reclaims.commands(for: numbers) else { throw .unavailable(.noQuorum) }
             return zip(numbers, commands).map { Item(number: $0, command: $1) }
@@ -181,7 +181,7 @@ extension Orders {
     private func items(_ action: NumberAction, _ numbers: [TelephoneNumber], _ context: CommandContext) async -> [Item]
     {
         let held = await self.numbers.holds(liftedBy: action, among: numbers, context.caller)
-        let exit = action.exit(self.numbers.orderBook, context.caller)
+        let exit = action.exit(self.numbers.portOrderBook, context.caller)
         return numbers.map {
             Item(
                 number: $0,
@@ -232,8 +232,8 @@ extension Orders {
     }
 }
 
-extension Order {
-    /// The conflict between the order's options, if any.
+extension JobSpec {
+    /// The conflict between the job's options, if any.
     var flaw: FieldError? {
         switch selection {
         case .matching where !operation.isTaking:
@@ -253,7 +253,7 @@ extension Order {
             return FieldError(field: "allOrNothing", value: "", rule: "can't be used to undo a job")
         case .matching, .holdings, .numbers, .range, .block, .job: break
         }
-        // An order gives every number the same values, so a placeholder was copied from another record.
+        // A job gives every number the same values, so a placeholder was copied from another record.
         if let error = changes.errorOfPlaceholder { return error }
         switch operation {
         // Someone who meant to remove a tag must not release the numbers instead.

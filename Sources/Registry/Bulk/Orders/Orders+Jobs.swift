@@ -4,16 +4,16 @@ import Paxos
 import Replication
 import Wire
 
-extension Orders {
-    /// Submits an order as a background job and starts it.
+extension Jobs {
+    /// Stores a background job and starts it.
     ///
-    /// Submitting the same order with the same request ID on any node returns the existing job's progress.
-    package func submit(_ order: Order, _ request: RegistryRequest) async throws(RequestFailure) -> OrderJob {
-        var job = try job(order.limited(toCompanyOf: request.caller), request)
+    /// Submitting the same job with the same request ID on any node returns the existing job's progress.
+    package func submit(_ spec: JobSpec, _ request: RegistryRequest) async throws(RequestFailure) -> BulkJob {
+        var job = try job(spec.limited(toCompanyOf: request.caller), request)
         try keepPrivate(&job)
         let key = ownKey(ofJob: request.id, request.caller)
         do throws(RequestFailure) {
-            try await resolve(order, in: &job)
+            try await resolve(spec, in: &job)
         } catch {
             // A retry gets its job even if the customer is gone by now.
             guard await latest(key) != nil else { throw error }
@@ -23,28 +23,28 @@ extension Orders {
         do throws(RequestFailure) {
             version = try await records.writeOnce(key, job.content)
         } catch {
-            throw error.ofOrder
+            throw error.ofJob
         }
         if version.content == Redaction.erasedContent { throw .rejected(.requestIDReused(.allocateNumber)) }
-        guard let known = OrderJob(content: version.content) else {
+        guard let known = BulkJob(content: version.content) else {
             try refuse(refusal(ofSealed: version))
             throw .unavailable(.noQuorum)
         }
-        guard known.isSameOrder(as: job) else { throw .rejected(.requestIDReused(.allocateNumber)) }
+        guard known.isSameJob(as: job) else { throw .rejected(.requestIDReused(.allocateNumber)) }
         if case .holdings(let query) = known.selection, known.step == .listing {
             // What the caller does after the response must not change the selection. The job lists any further numbers.
-            for part in 0..<max(1, records.limits.orderSize / OrderJob.partSize) {
+            for part in 0..<max(1, records.limits.orderSize / BulkJob.partSize) {
                 let listed = try? await listedPart(part, of: known, query, isNew: known.createdAt == job.createdAt)
-                guard listed?.count == OrderJob.partSize else { break }
+                guard listed?.count == BulkJob.partSize else { break }
             }
         }
         ensureRunning(key, known)
         return known
     }
 
-    /// Finds the customers that an order names, and refuses it if it has a problem that would affect every number.
-    private func resolve(_ order: Order, in job: inout OrderJob) async throws(RequestFailure) {
-        if case .id(let id) = try await changes(of: order, [], job.request).customer { job.newCustomer = id }
+    /// Finds the customers that a job names, and refuses it if it has a problem that would affect every number.
+    private func resolve(_ spec: JobSpec, in job: inout BulkJob) async throws(RequestFailure) {
+        if case .id(let id) = try await changes(of: spec, [], job.request).customer { job.newCustomer = id }
         if case .job(let id) = job.selection { job.total = try await count(undoing: id, job.caller) }
         guard case .holdings(var query) = job.selection else { return }
         try refuse(await numbers.refusalOfSearch(&query, caller: job.caller))
@@ -75,8 +75,8 @@ extension Orders {
         return if case .holdings(let query) = job.selection { query.ocn } else { job.ocn }
     }
 
-    private func job(of release: ReleaseFilter, _ caller: Caller) async -> OrderJob? {
-        await latest(ownKey(ofJob: release.id, caller)).flatMap { OrderJob(content: $0.content) }
+    private func job(of release: ReleaseFilter, _ caller: Caller) async -> BulkJob? {
+        await latest(ownKey(ofJob: release.id, caller)).flatMap { BulkJob(content: $0.content) }
     }
 
     /// Reads a record from a quorum, or else from the local replica.
@@ -88,11 +88,11 @@ extension Orders {
         }
     }
 
-    private func job(_ order: Order, _ request: RegistryRequest) throws(RequestFailure) -> OrderJob {
-        if let error = order.flaw { throw .rejected(.field(error)) }
-        let selection: OrderJob.Selection
+    private func job(_ spec: JobSpec, _ request: RegistryRequest) throws(RequestFailure) -> BulkJob {
+        if let error = spec.flaw { throw .rejected(.field(error)) }
+        let selection: BulkJob.Selection
         let total: Int
-        switch order.selection {
+        switch spec.selection {
         case .range(let first, let count): (selection, total) = (.range(first: first), count)
         case .block(let block):
             (selection, total) = (.range(first: block.numbers.lowerBound), block.size)
@@ -102,13 +102,13 @@ extension Orders {
         case .matching(var query, let count):
             query.cursor = nil
             query.ocn = nil
-            query.limit = OrderJob.partSize
+            query.limit = BulkJob.partSize
             (selection, total) = (.matching(query), count)
         case .holdings(var query):
             query.after = nil
-            query.limit = OrderJob.partSize
+            query.limit = BulkJob.partSize
             query.isByNumber = true
-            if request.caller.role == .systemAdministrator, let ocn = order.ocn {
+            if request.caller.role == .systemAdministrator, let ocn = spec.ocn {
                 guard query.ocn ?? ocn == ocn else {
                     throw .invalid("ocn", value: "\(ocn)", rule: "must be the same as where.ocn")
                 }
@@ -117,7 +117,7 @@ extension Orders {
             try refuse(numbers.refusalOfListing(&query, caller: request.caller))
             (selection, total) = (.holdings(query), records.limits.jobSize)
         case .job:
-            guard let id = order.undone, id != request.id, !request.id.isPart(of: id) else {
+            guard let id = spec.undone, id != request.id, !request.id.isPart(of: id) else {
                 throw .invalid("undoes", rule: "must not be this request's own ID")
             }
             (selection, total) = (.job(id), 0)
@@ -127,13 +127,13 @@ extension Orders {
         if case .range(let first) = selection, first.advanced(by: total - 1) == nil {
             throw .invalid("range", value: "\(first)", rule: "must not extend past the highest valid telephone number")
         }
-        switch order.operation {
-        case .allocate, .reserve: _ = try holder(order, request)
+        switch spec.operation {
+        case .allocate, .reserve: _ = try holder(spec, request)
         case .release, .update, .lock, .unlock, .suspend, .resume, .reclaim, .undo:
-            try refuse(denial(of: order, to: request.caller))
+            try refuse(denial(of: spec, to: request.caller))
         }
-        return OrderJob(
-            order,
+        return BulkJob(
+            spec,
             request,
             selection: selection,
             total: total,
@@ -142,14 +142,14 @@ extension Orders {
         )
     }
 
-    /// Returns why a caller may not place an order even for its own numbers, or `nil` if it may.
-    func denial(of order: Order, to caller: Caller) -> Refusal? {
-        if order.namedCarriers.contains(where: { caller.isBarred(from: $0) }) { return .denied(.otherOCN) }
+    /// Returns why a caller may not place a job even for its own numbers, or `nil` if it may.
+    func denial(of spec: JobSpec, to caller: Caller) -> Refusal? {
+        if spec.namedCarriers.contains(where: { caller.isBarred(from: $0) }) { return .denied(.otherOCN) }
         let resource = AuthorizationTable.Resource(ocn: caller.ocn, number: caller.number, customer: caller.customer)
         // An undo brings back what only a carrier's history shows.
         let more: [Numbering.Operation] =
-            order.operation != .undo ? [] : [caller.role.isServed ? .listHoldings : .readHistory]
-        return ([order.operation.permission] + more).firstNonNil {
+            spec.operation != .undo ? [] : [caller.role.isServed ? .listHoldings : .readHistory]
+        return ([spec.operation.permission] + more).firstNonNil {
             records.denial(of: $0, caller: caller, resource: resource)
         }
     }
@@ -157,16 +157,16 @@ extension Orders {
     /// Returns a job of the caller's carrier. A system administrator can see the progress of any job that it oversees.
     ///
     /// If the node that runs the job has not sent a heartbeat for a while, this node continues the job.
-    package func job(_ id: RequestID, caller: Caller) async throws(RequestFailure) -> OrderJob {
+    package func job(_ id: RequestID, caller: Caller) async throws(RequestFailure) -> BulkJob {
         let key = try await key(ofJob: id, caller)
         return try shown(await latest(key), at: key, to: caller)
     }
 
     /// Asks the node that is running a job to stop. The job stops between two parts.
-    package func cancel(_ id: RequestID, caller: Caller) async throws(RequestFailure) -> OrderJob {
+    package func cancel(_ id: RequestID, caller: Caller) async throws(RequestFailure) -> BulkJob {
         let key = try await key(ofJob: id, caller)
         let stored = try await records.update(key) { base in
-            guard let base, var job = OrderJob(content: base.content), !job.step.isEnd, !job.isCancelled,
+            guard let base, var job = BulkJob(content: base.content), !job.step.isEnd, !job.isCancelled,
                 Self.denial(of: job, to: caller) == nil
             else { return nil }
             job.isCancelled = true
@@ -176,9 +176,9 @@ extension Orders {
         return try shown(stored.version, at: key, to: caller)
     }
 
-    private func shown(_ version: Version?, at key: RegisterKey, to caller: Caller) throws(RequestFailure) -> OrderJob {
+    private func shown(_ version: Version?, at key: RegisterKey, to caller: Caller) throws(RequestFailure) -> BulkJob {
         guard let version, version.content != Redaction.erasedContent else { throw .rejected(.notFound) }
-        guard let job = OrderJob(content: version.content) else {
+        guard let job = BulkJob(content: version.content) else {
             try refuse(refusal(ofSealed: version))
             throw .unreadable
         }
@@ -189,7 +189,7 @@ extension Orders {
     }
 
     /// Returns the unfinished jobs of others that a system administrator can cancel, from the local replica.
-    func foreignJobs(for caller: Caller) async -> [(key: RegisterKey, job: OrderJob)] {
+    func foreignJobs(for caller: Caller) async -> [(key: RegisterKey, job: BulkJob)] {
         guard caller.role == .systemAdministrator else { return [] }
         let rows = await records.registers.scan(index: RegistryIndex.unfinishedJobs).first(records.limits.pageSize)
         return rows.compactMap { RegistryIndex.job(of: $0) }.compactMap { key in
@@ -201,14 +201,14 @@ extension Orders {
     }
 
     /// Whether a job is another member company's. A job doesn't store the company of an administrator.
-    private func isHidden(_ job: OrderJob, from caller: Caller) -> Bool {
+    private func isHidden(_ job: BulkJob, from caller: Caller) -> Bool {
         guard caller.enforcedBoundary != nil else { return false }
         let author = job.caller.role.isForAllCarriers ? records.author(named: job.caller.actor) : job.caller
         return author.map { caller.isBarred(from: $0) } ?? true
     }
 
-    private func local(_ key: RegisterKey) -> OrderJob? {
-        records.registers.local(key).flatMap { OrderJob(content: $0.version.content) }
+    private func local(_ key: RegisterKey) -> BulkJob? {
+        records.registers.local(key).flatMap { BulkJob(content: $0.version.content) }
     }
 
     /// A system administrator can name another's job by its key, or by its ID while no other running job has that ID.
@@ -225,7 +225,7 @@ extension Orders {
     }
 
     /// An API key may view or cancel a job only if the key's scopes include the job's operation.
-    private static func denial(of job: OrderJob, to caller: Caller) -> Refusal? {
+    private static func denial(of job: BulkJob, to caller: Caller) -> Refusal? {
         let operation = job.operation.permission
         return caller.hasScope(operation) ? nil : .denied(.outsideScopes(operation))
     }
@@ -235,37 +235,37 @@ extension Orders {
     private func ownKey(ofJob id: RequestID, _ caller: Caller) -> RegisterKey {
         if caller.customer != nil {
             // Earlier releases stored a customer's job under a record key derived from the user who submitted it.
-            let personal = OrderJob.key(id, owner: caller.actor)
+            let personal = BulkJob.key(id, owner: caller.actor)
             if records.registers.local(personal) != nil { return personal }
         }
-        return OrderJob.key(id, owner: caller.principal)
+        return BulkJob.key(id, owner: caller.principal)
     }
 
     // MARK: - Running
 
     /// Runs this node's jobs, and those whose node has gone silent.
-    package var jobs: BackgroundTask {
+    package var progress: BackgroundTask {
         BackgroundTask(
             "jobs",
             on: records,
             .init(every: .seconds(2), concurrency: 4, needsClock: false),
             list: .index(RegistryIndex.unfinishedJobs) { RegistryIndex.job(of: $0) },
-            due: { [self] item in item.version.flatMap { OrderJob(content: $0.content) }.flatMap(due) },
-            step: { [self] item in await Setback.of { try await JobRunner(orders: self, key: item.key).run() } }
+            due: { [self] item in item.version.flatMap { BulkJob(content: $0.content) }.flatMap(due) },
+            step: { [self] item in await Setback.of { try await JobRunner(jobs: self, key: item.key).run() } }
         )
     }
 
     /// Runs a job unless it is finished or another node is running it.
-    private func ensureRunning(_ key: RegisterKey, _ job: OrderJob) {
-        if let due = due(job) { scheduler.start(jobs, key, due) }
+    private func ensureRunning(_ key: RegisterKey, _ job: BulkJob) {
+        if let due = due(job) { scheduler.start(progress, key, due) }
     }
 
-    func due(_ job: OrderJob) -> Due? {
+    func due(_ job: BulkJob) -> Due? {
         job.step.isEnd || !mayRun(job) ? nil : Due(since: job.updatedAt, by: .owner(job.node))
     }
 }
 
-extension OrderJob {
+extension BulkJob {
     /// What the previous release would misread in this job, if anything.
     fileprivate var feature: String? {
         switch operation {

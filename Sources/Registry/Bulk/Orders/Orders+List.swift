@@ -4,7 +4,7 @@ import Replication
 import Synchronization
 
 /// The list of past and running jobs.
-extension Orders {
+extension Jobs {
     /// Lists the jobs of the caller's carrier from the local replica, newest first. A system administrator's first page
     /// starts with everybody else's running jobs.
     package func list(after cursor: String?, limit: Int, withPreviews: Bool = true, caller: Caller)
@@ -20,7 +20,7 @@ extension Orders {
                 let job = JobSummary(content: version.content), RegistryIndex.jobRow(job, key) == row,
                 withPreviews || !job.isEndedPreview
             else { return nil }
-            let operation = Order.Operation(rawValue: job.kind)?.permission ?? .importNumbers
+            let operation = JobSpec.Operation(rawValue: job.kind)?.permission ?? .importNumbers
             return caller.hasScope(operation) ? noticingSilence(job) : nil
         }
         let next = rows.count > limit ? String(decoding: rows[limit - 1].dropFirst(prefix.count), as: UTF8.self) : nil
@@ -51,17 +51,17 @@ extension Orders {
         return ListTotal(count: count, isExact: rows.count <= ListTotal.limit)
     }
 
-    /// Adds an order that ran while its client waited, unless the order was a dry run, had only one number, or came
-    /// from a caller who may not place such an order for any number.
-    public func note(_ order: Order, _ report: OrderReport, _ request: RegistryRequest) async {
-        guard !order.isDryRun, report.results.count > 1, denial(of: order, to: request.caller) == nil else { return }
-        var job = JobSummary(request.id, kind: order.operation.rawValue, by: request.caller, at: report.startedAt)
-        job.fields = order.changes.texts.map(\.name)
-        job.step = OrderJob.Step(rawValue: report.state.rawValue) ?? .done
+    /// Adds a job that ran while its client waited, unless the job was a dry run, had only one number, or came
+    /// from a caller who may not place such a job for any number.
+    public func note(_ spec: JobSpec, _ report: JobReport, _ request: RegistryRequest) async {
+        guard !spec.isDryRun, report.results.count > 1, denial(of: spec, to: request.caller) == nil else { return }
+        var job = JobSummary(request.id, kind: spec.operation.rawValue, by: request.caller, at: report.startedAt)
+        job.fields = spec.changes.texts.map(\.name)
+        job.step = BulkJob.Step(rawValue: report.state.rawValue) ?? .done
         (job.total, job.done, job.rejected) = (
             report.results.count, report.count(where: \.isDone), report.count(where: \.isRejected)
         )
-        // A retry reports on the whole order again, and may have decided more of it.
+        // A retry reports on the whole job again, and may have decided more of it.
         await write(job) { [job] known in
             var known = known
             (known.step, known.done, known.rejected) = (job.step, job.done, job.rejected)
@@ -70,7 +70,7 @@ extension Orders {
     }
 
     /// Adds to the list in the background, so that a response does not wait for it.
-    public func noteLater(_ note: @escaping @Sendable (Orders) async -> Void) {
+    public func noteLater(_ note: @escaping @Sendable (Jobs) async -> Void) {
         notesInFlight.add(1, ordering: .relaxed)
         // The task ends when its consensus round ends.
         Task {
@@ -80,7 +80,7 @@ extension Orders {
     }
 
     /// Whether this node is neither running a job nor adding to the list.
-    public var isIdle: Bool { !scheduler.isRunning(jobs) && notesInFlight.load(ordering: .acquiring) == 0 }
+    public var isIdle: Bool { !scheduler.isRunning(progress) && notesInFlight.load(ordering: .acquiring) == 0 }
 
     /// Stores a summary or merges it into the stored one. The work itself is already done, so a failure is not reported.
     func write(_ job: JobSummary, merge: @escaping @Sendable (JobSummary) -> JobSummary) async {

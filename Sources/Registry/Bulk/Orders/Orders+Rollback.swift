@@ -3,21 +3,21 @@ import Paxos
 import Replication
 import Wire
 
-/// Takes back what an all-or-nothing order has allocated, if it has lost a race after its check.
-extension Orders {
-    /// Ends an all-or-nothing order of `count` numbers, given the results of all numbers that it has tried since `start`.
+/// Takes back what an all-or-nothing job has allocated, if it has lost a race after its check.
+extension Jobs {
+    /// Ends an all-or-nothing job of `count` numbers, given the results of all numbers that it has tried since `start`.
     func concluded(
-        _ results: [OrderReport.Result],
+        _ results: [JobReport.Result],
         count: Int,
         since start: Timestamp,
-        _ verdict: OrderVerdict,
-        _ order: Order,
+        _ verdict: JobVerdict,
+        _ spec: JobSpec,
         _ request: RegistryRequest
     )
-        async throws(RequestFailure) -> OrderReport
+        async throws(RequestFailure) -> JobReport
     {
         let hits = results.filter { !$0.outcome.isRejected }
-        guard !hits.isEmpty else { return OrderReport(state: .notDone, results: results) }
+        guard !hits.isEmpty else { return JobReport(state: .notDone, results: results) }
         let isComplete = hits.count >= count
         // Only a refusal is a reason to take anything back.
         if isComplete, !hits.allSatisfy(\.isDone) {
@@ -27,29 +27,29 @@ extension Orders {
             (isComplete || hits.contains { isLongAllocated($0, before: start) })
             && !wasUndone(hits.map(\.number), request)
         guard try await verdict.propose(isKept ? .kept : .undone) == .undone else {
-            return OrderReport(state: .done, results: isComplete ? hits : results)
+            return JobReport(state: .done, results: isComplete ? hits : results)
         }
         let outcomes = await rollBack(
             hits.map(\.number),
-            of: order,
+            of: spec,
             notBefore: earliestUndone(attemptedAt: start),
             request
         )
-        return OrderReport(
+        return JobReport(
             state: .undone,
             results: results.map { .init(number: $0.number, outcome: outcomes[$0.number] ?? $0.outcome) }
         )
     }
 
-    /// Reports on an order that has succeeded, without writing. Returns `nil` if none of its numbers remembers it.
-    func replay(_ order: Order, _ list: [TelephoneNumber], _ request: RegistryRequest) async throws(RequestFailure)
-        -> OrderReport?
+    /// Reports on a job that has succeeded, without writing. Returns `nil` if none of its numbers remembers it.
+    func replay(_ spec: JobSpec, _ list: [TelephoneNumber], _ request: RegistryRequest) async throws(RequestFailure)
+        -> JobReport?
     {
-        let results = try await deciding(order, list, request) { items in
+        let results = try await deciding(spec, list, request) { items in
             await decide(items.map { Item(number: $0.number, command: $0.command.refusing { _, _ in .notAssigned }) })
         }
         guard results.allSatisfy({ $0.isDone || $0.outcome.isRejected }) else { throw .unknown }
-        return results.contains(where: \.isDone) ? OrderReport(state: .done, results: results) : nil
+        return results.contains(where: \.isDone) ? JobReport(state: .done, results: results) : nil
     }
 
     /// An attempt can take back what every record is sure to remember, and its own allocations however long they took.
@@ -57,9 +57,9 @@ extension Orders {
         min(start, records.now.adding(milliseconds: -RequestRing.retention))
     }
 
-    /// Whether an attempt of long ago allocated this number. The order's numbers may be in service, and one that has left
+    /// Whether an attempt of long ago allocated this number. The job's numbers may be in service, and one that has left
     /// since may have forgotten the request and so look lost.
-    func isLongAllocated(_ result: OrderReport.Result, before start: Timestamp) -> Bool {
+    func isLongAllocated(_ result: JobReport.Result, before start: Timestamp) -> Bool {
         guard result.isDone, let known = records.local(RegisterKeys.key(result.number), as: NumberRecord.self)?.record
         else { return false }
         return known.createdAt < earliestUndone(attemptedAt: start) && known.state != .available
@@ -82,8 +82,13 @@ extension Orders {
     }
 
     /// Frees the numbers and refunds their quota. Those that stay as they are have no outcome.
-    func rollBack(_ list: [TelephoneNumber], of order: Order, notBefore earliest: Timestamp, _ request: RegistryRequest)
-        async -> [TelephoneNumber: OrderReport.Outcome]
+    func rollBack(
+        _ list: [TelephoneNumber],
+        of spec: JobSpec,
+        notBefore earliest: Timestamp,
+        _ request: RegistryRequest
+    )
+        async -> [TelephoneNumber: JobReport.Outcome]
     {
         let context = records.context(request)
         let undos = list.map { _ in
@@ -94,7 +99,7 @@ extension Orders {
             zip(list, undos).map { Command(key: RegisterKeys.key($0), decide: $1.decide) },
             isPreempting: true
         )
-        var outcomes: [TelephoneNumber: OrderReport.Outcome] = [:]
+        var outcomes: [TelephoneNumber: JobReport.Outcome] = [:]
         var ready: [(number: TelephoneNumber, command: Command<NumberRecord>)] = []
         for (index, number) in list.enumerated() where trial[index].refusal == nil {
             outcomes[number] = .unknown
@@ -117,7 +122,7 @@ extension Orders {
             let isCounted = numbers.usesQuota(numbers.facts(about: number, knowing: &facts), request.caller)
             if isCounted, !entry.isReplay, entry.record.state == .available { refund += 1 }
         }
-        if let ocn = order.ocn ?? request.caller.ocn { await numbers.refund(refund, to: ocn) }
+        if let ocn = spec.ocn ?? request.caller.ocn { await numbers.refund(refund, to: ocn) }
         return outcomes
     }
 }

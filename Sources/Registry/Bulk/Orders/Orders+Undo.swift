@@ -4,14 +4,14 @@ import Replication
 import Wire
 
 /// Jobs that undo another job. The index lists what that job changed, so they need no plan.
-extension Orders {
+extension Jobs {
     /// Removing a customer waits for the other nodes, and a part must end before the job's node counts as silent.
     private static let customersAtOnce: Int = 200
 
     /// Returns how many numbers an undo covers, or refuses it.
     func count(undoing id: RequestID, _ caller: Caller) async throws(RequestFailure) -> Int {
         let importing: JobSummary? = try? await storedImport(id, caller: caller)
-        let ordering: Version? = await latest(OrderJob.key(id, owner: caller.principal))
+        let ordering: Version? = await latest(BulkJob.key(id, owner: caller.principal))
         guard importing?.importState?.isEnd != false,
             ordering.map({ JobSummary(content: $0.content) == nil || records.endedJob($0) != nil }) != false
         else {
@@ -30,17 +30,17 @@ extension Orders {
     }
 
     /// Returns the numbers of the next part, and corrects the total, which another node may have counted.
-    func nextNumbers(of job: inout OrderJob, undoing id: RequestID) async throws(RequestFailure) -> [TelephoneNumber] {
+    func nextNumbers(of job: inout BulkJob, undoing id: RequestID) async throws(RequestFailure) -> [TelephoneNumber] {
         guard await catchUpForImport() else { throw .unavailable(.noQuorum) }
         let rows: [[UInt8]] = await JobRecords(id, of: job.caller)
-            .rows(of: .number, after: job.lastRow, limit: OrderJob.partSize + 1, in: records.registers)
-        job.total = max(rows.count > OrderJob.partSize ? job.total : 0, job.position + rows.count)
-        job.lastRow = rows.prefix(OrderJob.partSize).last ?? []
-        return rows.prefix(OrderJob.partSize).compactMap { JobRecords.key(of: $0).flatMap(RegisterKeys.number) }
+            .rows(of: .number, after: job.lastRow, limit: BulkJob.partSize + 1, in: records.registers)
+        job.total = max(rows.count > BulkJob.partSize ? job.total : 0, job.position + rows.count)
+        job.lastRow = rows.prefix(BulkJob.partSize).last ?? []
+        return rows.prefix(BulkJob.partSize).compactMap { JobRecords.key(of: $0).flatMap(RegisterKeys.number) }
     }
 
     /// Undoes the next customers, which follow the numbers that left them. Returns `false` if there are no more.
-    func undoCustomers(of job: inout OrderJob, undoing id: RequestID) async throws(RequestFailure) -> Bool {
+    func undoCustomers(of job: inout BulkJob, undoing id: RequestID) async throws(RequestFailure) -> Bool {
         let isBegun: Bool = JobRecords.key(of: job.lastRow).flatMap(RegisterKeys.kind) == .customer
         let rows: [[UInt8]] = await JobRecords(id, of: job.caller)
             .rows(of: .customer, after: isBegun ? job.lastRow : [], limit: Self.customersAtOnce, in: records.registers)
@@ -56,8 +56,8 @@ extension Orders {
     }
 }
 
-extension Order {
-    /// The order that undoes a job.
+extension JobSpec {
+    /// The spec of a job that undoes another.
     package init(undoing id: RequestID, isDryRun: Bool = false) {
         self.init(operation: .undo, selection: .job, isDryRun: isDryRun)
         undone = id

@@ -1,6 +1,6 @@
 import Numbering
 
-/// The stored form of the refusals that an order can meet: the code, and then the values.
+/// The stored form of the refusals that a job can meet: the code, and then the values.
 extension Refusal {
     var words: [String] {
         let values: [any CustomStringConvertible] =

@@ -5,7 +5,7 @@ extension BlockRecord {
     /// Returns the carrier that needs an LRN for a number that this version of its block would leave without a route. It
     /// is the number's own, or the one that the number is about to port to.
     func carrier(strandedWith number: TelephoneNumber, in records: Records) -> OCN? {
-        let routes: Routes = Routes(records: records, orderBook: OrderBook(records: records))
+        let routes: Routes = Routes(records: records, portOrderBook: PortOrderBook(records: records))
         guard let stored = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record else { return nil }
         let present: NumberRecord = routes.settled(stored)
         let carriers: [OCN] = [present, routes.ported(present)].compactMap { record in

@@ -84,7 +84,7 @@ extension MergerInventory {
                         (copy.name, copy.reference, copy.contact) = (current.name, current.reference, current.contact)
                         return .write(copy)
                     }
-                    // This node can't compare the fields. The buyer's history gets both records, for `Handover` to merge.
+                    // This node can't compare the fields. The buyer's history gets both records, for `Resealer` to merge.
                     (copy.name, copy.reference, copy.contact) = (customer.name, customer.reference, customer.contact)
                     copy.provenance.source?.append(CustomerRecord.wholeMark)
                     return .write(copy)
@@ -139,6 +139,6 @@ extension MergerInventory {
 
 extension CustomerRecord {
     static let wholeMark: String = ", split customer"
-    /// Whether a merger wrote the seller's record over the buyer's, and `Handover` has yet to merge them.
+    /// Whether a merger wrote the seller's record over the buyer's, and `Resealer` has yet to merge them.
     var isWholeCopy: Bool { provenance.source?.hasSuffix(Self.wholeMark) == true }
 }

@@ -91,7 +91,7 @@ extension MergerRun {
         var unfinished: [Identifier] = []
         for part in entries.chunks(ofCount: Records.batchSize) {
             // This node may not have heard yet that a number is in the order.
-            let latest = try await OrderBook(records: records).latest(part.map(\.number))
+            let latest = try await PortOrderBook(records: records).latest(part.map(\.number))
             let listed = zip(part, latest).compactMap { $1?.port?.order == $0.order ? $1 : nil }
             let moved = Set(try await merge(listed, withOrders: true).map(\.number))
             unfinished += listed.filter { !moved.contains($0.number) }.compactMap { $0.port?.order }

@@ -85,7 +85,7 @@ extension MergerInventory {
     }
 
     private func hasDefaultLRN(_ code: BlockPrefix) -> Bool {
-        let routes: Routes = Routes(records: records, orderBook: OrderBook(records: records))
+        let routes: Routes = Routes(records: records, portOrderBook: PortOrderBook(records: records))
         return [scope.source, scope.target].contains { carrier in
             routes.lackingDefault([code.numbers.lowerBound], at: records.tables.ocn(carrier)?.record).isEmpty
         }
@@ -133,9 +133,9 @@ extension MergerInventory {
 
     /// Returns the numbers whose pending port to the old carrier would have had a route.
     private func stranded(amongPortIns page: [NumberRecord]) -> [TelephoneNumber] {
-        let routes = Routes(records: records, orderBook: OrderBook(records: records))
+        let routes = Routes(records: records, portOrderBook: PortOrderBook(records: records))
         let ported = page.filter { $0.ocn != scope.target }.compactMap {
-            routes.ported($0, in: $0.boundOrder.flatMap(routes.orderBook.localPortOrder))
+            routes.ported($0, in: $0.boundOrder.flatMap(routes.portOrderBook.localPortOrder))
         }
         return commands(for: ported, movedOrders: []).filter { $1.strands($0) }.map(\.record.number)
     }

@@ -9,7 +9,7 @@ import Wire
 ///
 /// It follows the replication log, and so finds a value whichever node or rule has moved it. A row in the index marks
 /// how far it has come. It starts over when the charter or this node's keys change.
-final class Handover: Sendable {
+final class Resealer: Sendable {
     private let records: Records
     private let logger: Logger?
     /// The stored mark.

@@ -7,7 +7,7 @@ extension Sealer {
     /// Does for a job what `next` does for a record.
     func nextJob(_ key: RegisterKey, _ change: Change, after base: Version?) -> (plain: [UInt8], sealed: [UInt8]?)? {
         guard let content = change.next(base.map { addresses.opened(key, $0) }) else { return nil }
-        guard let job = OrderJob(content: content), let company = job.company else {
+        guard let job = BulkJob(content: content), let company = job.company else {
             return (content, concealingAuthor(content))
         }
         // A job keeps its key, which the charter may no longer list.
@@ -21,7 +21,7 @@ extension Sealer {
 
     /// Seals a job from before its company had a key, and the author of any job. Returns `nil` if nothing is left to seal.
     func sealing(job content: [UInt8]) -> [UInt8]? {
-        guard directory?.sealsEverything == true, var job = OrderJob(content: content), job.touchesPrivateData,
+        guard directory?.sealsEverything == true, var job = BulkJob(content: content), job.touchesPrivateData,
             let holder = directory?.holder(of: job.caller.ocn ?? job.ocn),
             let key = keyring.key(between: holder.key, and: holder.key) ?? keyring.key(to: holder.key)
         else { return concealingAuthor(content) }

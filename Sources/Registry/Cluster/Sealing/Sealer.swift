@@ -42,7 +42,7 @@ struct Sealer: Sendable {
             ?? concealed
     }
 
-    /// A sealed value that hasn't changed keeps its stored bytes, unless a merger or `Handover` gives it to a company that
+    /// A sealed value that hasn't changed keeps its stored bytes, unless a merger or `Resealer` gives it to a company that
     /// can't read it. Any other write may rest on an old charter.
     private func sealing(_ content: [UInt8], of key: RegisterKey, _ layout: PrivateLayout, keeping former: Kept)
         -> [UInt8]?

@@ -65,7 +65,7 @@ public struct Changes: Sendable {
         }
         let numbers = listed.compactMap { if case .number(let entry) = $0.1.0 { entry.record } else { nil } }
         let expired = await self.numbers.expire(numbers)
-        await self.numbers.orderBook.fetchReferences(of: numbers)
+        await self.numbers.portOrderBook.fetchReferences(of: numbers)
         let changes = listed.compactMap { position, change -> RegistryChange? in
             var (content, provenance, ocn) = change
             if case .number(let stored) = content, let entry = expired[stored.record.number] {

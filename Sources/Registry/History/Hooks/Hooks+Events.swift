@@ -49,9 +49,9 @@ extension Hooks {
             versions += numbers
             deskEvents += numbers.compactMap(PortDeskEvent.init) + others
         }
-        await orderBook.fetchReferences(of: versions.map(\.record))
+        await portOrderBook.fetchReferences(of: versions.map(\.record))
         for index in versions.indices {
-            versions[index].orderReference = versions[index].record.port?.order.flatMap(orderBook.reference)
+            versions[index].orderReference = versions[index].record.port?.order.flatMap(portOrderBook.reference)
         }
         return NumberVersionPage(versions: versions, next: page.next, deskEvents: deskEvents)
     }

@@ -46,13 +46,13 @@ public final class Hooks: Sendable {
     public static let limit = 20
 
     let records: Records
-    let orderBook: OrderBook
+    let portOrderBook: PortOrderBook
     private let seal: SecretSeal
     private let deliveries = Mutex<(any HookDeliveries)?>(nil)
 
-    init(records: Records, orderBook: OrderBook) {
+    init(records: Records, portOrderBook: PortOrderBook) {
         self.records = records
-        self.orderBook = orderBook
+        self.portOrderBook = portOrderBook
         seal = SecretSeal(records: records)
     }
 

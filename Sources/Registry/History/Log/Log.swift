@@ -11,7 +11,7 @@ package struct Log: Sendable {
     let records: Records
     let cluster: Cluster
     let numbers: Numbers
-    let orders: Orders
+    let jobs: Jobs
     let apiKeys: APIKeys
     let accounts: Accounts
 

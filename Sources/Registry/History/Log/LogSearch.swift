@@ -177,7 +177,7 @@ struct LogSearch {
                     || RegisterKeys.kind(of: key) == .membershipAuthor
             else { continue }
             if let mark, jobs[mark] == nil {
-                let summary: JobSummary? = await log.orders.summary(of: mark, reader)
+                let summary: JobSummary? = await log.jobs.summary(of: mark, reader)
                 let id: String = summary?.id.text ?? Self.jobPrefix + Hexadecimal.padded(mark.digest)
                 jobs[mark] = .init(id: id, summary: summary, total: nil)
             }

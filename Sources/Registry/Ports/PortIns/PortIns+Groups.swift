@@ -42,7 +42,7 @@ extension PortIns {
         var held: [TelephoneNumber: NumberRecord] = [:]
         var read: [TelephoneNumber: NumberRecord] = [:]
         var requested: [TelephoneNumber: PortRecord] = [:]
-        for (number, stored) in zip(open, try await orders.orderBook.latest(open)) {
+        for (number, stored) in zip(open, try await orders.portOrderBook.latest(open)) {
             let pin = portIn.pins[number] ?? portIn.draft.pin
             let unregistered =
                 pin == nil && stored?.state != .assigned ? ports.numbers.unregistered(number, for: request.caller) : nil

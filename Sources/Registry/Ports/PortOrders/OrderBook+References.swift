@@ -7,7 +7,7 @@ import Wire
 
 /// Looks up the reference of a number's port order. Only the order stores the reference, so that erasing the order
 /// leaves no copy in the histories of its numbers.
-extension OrderBook {
+extension PortOrderBook {
     /// Returns the reference of the order that a number's port belongs to, if it has one and the caller may see it.
     package func reference(of record: NumberRecord, for caller: Caller?) -> String? {
         guard let port = record.port, let id = port.order, port.showsDetails(to: caller) else { return nil }
@@ -37,7 +37,7 @@ extension OrderBook {
 }
 
 /// A cache of references by order and version, so that a list does not decode an order once for each of its numbers.
-final class KnownOrderReferences: Sendable {
+final class KnownPortOrderReferences: Sendable {
     typealias Entry = (version: UInt64, reference: String?)
 
     private static let limit = 4_096

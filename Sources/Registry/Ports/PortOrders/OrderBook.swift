@@ -4,12 +4,12 @@ import Replication
 import Wire
 
 /// Resolves the state of numbers that are bound to port orders.
-public final class OrderBook: Sendable {
+public final class PortOrderBook: Sendable {
     /// How many of an order's numbers get its latest step while the caller waits.
     private static let firstCount: Int = 500
 
     let records: Records
-    let references = KnownOrderReferences()
+    let references = KnownPortOrderReferences()
     /// A cache of the port orders that contain recently accessed numbers.
     private let known = KnownPortOrders()
 

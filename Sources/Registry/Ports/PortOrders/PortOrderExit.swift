@@ -11,15 +11,15 @@ import Wire
 /// caller's. After the refusal, both single and bulk actions use this type to remove all affected numbers in one change
 /// to the order and then run the commands again.
 final class PortOrderExit: Sendable {
-    private let orderBook: OrderBook
-    private var records: Records { orderBook.records }
+    private let portOrderBook: PortOrderBook
+    private var records: Records { portOrderBook.records }
     private let caller: Caller
     /// The ID under which orders remember the removal, if the numbers themselves don't remember the request.
     private let requestID: RequestID?
 
-    init(_ orderBook: OrderBook, caller: Caller, rememberedAs requestID: RequestID? = nil) {
+    init(_ portOrderBook: PortOrderBook, caller: Caller, rememberedAs requestID: RequestID? = nil) {
         self.requestID = requestID
-        self.orderBook = orderBook
+        self.portOrderBook = portOrderBook
         // The number's own rules have permitted the command, so a key that can lock needs no scope to cancel.
         var unlimited: Caller = caller
         unlimited.scopes = nil
@@ -48,32 +48,32 @@ final class PortOrderExit: Sendable {
     /// Runs the commands that a port order blocked. `commands[i]` belongs to `results[i]`.
     func rerun(
         _ commands: [Command<NumberRecord>],
-        blockedIn results: [OrderReport.Result]
-    ) async -> [OrderReport.Result] {
+        blockedIn results: [JobReport.Result]
+    ) async -> [JobReport.Result] {
         var results = results
         let retries = await remove(blockedIn: &results) { await records.run(oneOrMore: $0) }.flatMap { indices, order in
             indices.map { (index: $0, command: retry(commands[$0], after: order)) }
         }
         for part in retries.chunks(ofCount: Records.batchSize) {
             for ((index, command), outcome) in zip(part, await records.outcomes(of: part.map(\.command))) {
-                results[index].outcome = Orders.outcome(.other(command.answer(outcome)))
+                results[index].outcome = Jobs.outcome(.other(command.answer(outcome)))
             }
         }
         return results
     }
 
     /// Reports what `rerun` would do, and writes nothing.
-    func dryRun(blockedIn results: [OrderReport.Result]) async -> [OrderReport.Result] {
+    func dryRun(blockedIn results: [JobReport.Result]) async -> [JobReport.Result] {
         var results = results
         _ = await remove(blockedIn: &results) { await records.dryRun($0) }
         return results
     }
 
     /// Completes cancellations that a port order blocked. A cancellation only has to remove the number from the order.
-    func cancel(blockedIn results: [OrderReport.Result]) async -> [OrderReport.Result] {
+    func cancel(blockedIn results: [JobReport.Result]) async -> [JobReport.Result] {
         var results = results
         let removed = await remove(blockedIn: &results) { await records.run(oneOrMore: $0) }
-        await orderBook.settleFirst(
+        await portOrderBook.settleFirst(
             removed.map { indices, order in (indices.map { results[$0].number }, order) }
         )
         return results
@@ -83,7 +83,7 @@ final class PortOrderExit: Sendable {
     ///
     /// - Returns: The orders that have let their numbers go, each with the indices of those numbers.
     private func remove(
-        blockedIn results: inout [OrderReport.Result],
+        blockedIn results: inout [JobReport.Result],
         _ run: ([Command<PortRecord>]) async -> [Answer<Versioned<PortRecord>>]
     ) async -> [(indices: [Int], order: PortRecord)] {
         var blocked: [Identifier: [Int]] = [:]
@@ -94,9 +94,9 @@ final class PortOrderExit: Sendable {
         let answers = await run(groups.map { id, indices in removal(of: indices.map { results[$0].number }, from: id) })
         var removed: [(indices: [Int], order: PortRecord)] = []
         for (indices, answer) in zip(groups.map(\.value), answers) {
-            var outcome = OrderReport.Outcome.done(version: 0)
+            var outcome = JobReport.Outcome.done(version: 0)
             do { removed.append((indices, try answer.get().record)) } catch {
-                outcome = Orders.outcome(.other(.failure(error)))
+                outcome = Jobs.outcome(.other(.failure(error)))
             }
             for index in indices { results[index].outcome = outcome }
         }

@@ -70,7 +70,7 @@ extension PortOrders {
         // numbers that it finds are confirmed by a quorum, so none is ported without the PIN.
         let rows = await records.registers.scan(index: start).first(limit)
         let numbers = rows.compactMap { RegistryIndex.number(ofPINRow: $0, start) }
-        let present = try await orderBook.latest(.sortedOnce(numbers))
+        let present = try await portOrderBook.latest(.sortedOnce(numbers))
         let now = records.now
         let own = present.compactMap(\.self).filter { record in
             record.settled(at: now).pin.map { $0.hash == hash && $0.isUsable(at: now) } ?? false

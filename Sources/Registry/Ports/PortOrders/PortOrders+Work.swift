@@ -60,7 +60,7 @@ extension PortOrders {
                 }
                 let placed = orders.filter { $0.state != .placing }
                 // A stale order is safe here, because a number never goes back to an earlier step of its order.
-                guard await orderBook.settle(placed.map { ($0.numbers, $0) }).isEmpty else { return false }
+                guard await portOrderBook.settle(placed.map { ($0.numbers, $0) }).isEmpty else { return false }
             }
         }
         return true
@@ -104,9 +104,9 @@ extension PortOrders {
         let next = try await records.run(RegisterKeys.key(portOrder: order.id), ask.decide)
         // Another node may have settled the numbers that left the order before this one bound them.
         let left = Set(order.asked).subtracting(next.record.numbers).subtracting(unbound.values.joined())
-        _ = await orderBook.settle([(left.sorted(), next.record)])
+        _ = await portOrderBook.settle([(left.sorted(), next.record)])
         // An order with a PIN is already approved.
-        await orderBook.settleFirst(next.record.agreed, under: next.record)
+        await portOrderBook.settleFirst(next.record.agreed, under: next.record)
         return next
     }
 
@@ -156,7 +156,7 @@ extension PortOrders {
     private func tidy(_ entries: [Versioned<PortRecord>]) async -> [RegisterKey: Setback] {
         // Decide this first: a due date may pass while the numbers are being updated.
         let atLastStep = entries.filter { $0.record.state != .moving || $0.record.dueAt <= records.now }
-        let unfinished = await orderBook.settle(entries.map { ($0.record.allNumbers, $0.record) })
+        let unfinished = await portOrderBook.settle(entries.map { ($0.record.allNumbers, $0.record) })
         var setbacks: [RegisterKey: Setback] = [:]
         for id in unfinished {
             setbacks[RegisterKeys.key(portOrder: id)] = .temporary("some numbers could not be updated yet")

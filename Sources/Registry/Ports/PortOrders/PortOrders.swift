@@ -9,7 +9,7 @@ public final class PortOrders: Sendable {
     let ports: Ports
     /// The orders whose numbers this node is binding.
     let binding: Mutex<Set<Identifier>> = Mutex([])
-    var orderBook: OrderBook { ports.orderBook }
+    var portOrderBook: PortOrderBook { ports.portOrderBook }
 
     init(records: Records, ports: Ports) {
         self.records = records
@@ -138,7 +138,7 @@ public final class PortOrders: Sendable {
     ) async throws(RequestFailure) -> PortOrderReport {
         var wanted: WantedNumbers = wanted
         // A PIN can be replaced while the list's other ones are compared.
-        if wanted.pinHash != nil { wanted.records = try await orderBook.latest(wanted.numbers) }
+        if wanted.pinHash != nil { wanted.records = try await portOrderBook.latest(wanted.numbers) }
         var (report, place) = try await plan(outline(draft, to: gaining, request), for: wanted, routes)
         guard report.losing != nil, report.obstacles.count < report.numbers.count,
             draft.leavesOut || report.obstacles.isEmpty

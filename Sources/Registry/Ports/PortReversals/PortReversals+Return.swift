@@ -113,7 +113,7 @@ extension PortReversals {
     }
 
     private func restorable(_ tenures: Tenures) -> NumberRecord? {
-        let order = tenures.restorable?.boundOrder.flatMap(ports.orderBook.localPortOrder)
+        let order = tenures.restorable?.boundOrder.flatMap(ports.portOrderBook.localPortOrder)
         return tenures.restorable?.asHeld(by: tenures.lastPort?.losing, order: order)
     }
 

@@ -127,7 +127,7 @@ public struct PortReversals: Sendable {
     /// An order with one number can be reversed under either name. This returns the other one.
     private func twin(of subject: PortAddress) -> PortAddress? {
         func only(in id: Identifier) -> TelephoneNumber? {
-            ports.orderBook.localPortOrder(id).flatMap { $0.count == 1 ? $0.numbers.first : nil }
+            ports.portOrderBook.localPortOrder(id).flatMap { $0.count == 1 ? $0.numbers.first : nil }
         }
         switch subject {
         case .order(let id): return only(in: id).map { .number($0) }
@@ -261,7 +261,7 @@ public struct PortReversals: Sendable {
 
     /// Returns the numbers' records from a quorum read, each with its latest port that did not fail.
     private func latest(_ numbers: [TelephoneNumber]) async throws(RequestFailure) -> [NumberRecord?] {
-        var found = try await ports.orderBook.latest(numbers).map { $0?.settled(at: records.now) }
+        var found = try await ports.portOrderBook.latest(numbers).map { $0?.settled(at: records.now) }
         for case (let index, let record?) in found.enumerated() where record.mayHideLastPort {
             found[index] = record.recalling(await Tenures.read(RegisterKeys.key(record.number), in: records).lastPort)
         }

@@ -30,7 +30,7 @@ struct RouteSurvey: Sendable {
 
     init(_ records: Records, isCounting: Bool = false, isAfterward: Bool = false) {
         // A new order book has no outdated copies of orders.
-        routes = Routes(records: records, orderBook: OrderBook(records: records))
+        routes = Routes(records: records, portOrderBook: PortOrderBook(records: records))
         (self.isCounting, self.isAfterward) = (isCounting, isAfterward)
     }
 
@@ -116,7 +116,7 @@ struct RouteSurvey: Sendable {
 
     /// Reads exposed numbers and what they inherit from a quorum, and notes those that have no route after all.
     mutating func recheck(_ exposed: [TelephoneNumber: Int]) async {
-        guard let found = try? await routes.orderBook.latest(exposed.keys.sorted()) else {
+        guard let found = try? await routes.portOrderBook.latest(exposed.keys.sorted()) else {
             return unjudged.formUnion(exposed.values)
         }
         let latest = found.compactMap { $0.map(routes.settled) }
@@ -187,7 +187,7 @@ struct RouteSurvey: Sendable {
     // MARK: - Inherited routes
 
     private mutating func scan(_ ocn: OCN, isRisky: Bool, _ cause: Int) async {
-        let (registers, orders) = (records.registers, routes.orderBook)
+        let (registers, orders) = (records.registers, routes.portOrderBook)
         func numbers(under prefix: [UInt8], _ listed: @escaping @Sendable ([UInt8]) -> [TelephoneNumber]) -> Scan<
             [ScannedRegister]
         > {
@@ -269,7 +269,7 @@ struct RouteSurvey: Sendable {
 
     private func judge(_ record: NumberRecord, isRisky: Bool, _ cause: Int) -> Inherited {
         var found = Inherited(effect: effect(from: record, to: record, cause))
-        let ported = routes.ported(record, in: record.boundOrder.flatMap(routes.orderBook.localPortOrder))
+        let ported = routes.ported(record, in: record.boundOrder.flatMap(routes.portOrderBook.localPortOrder))
         if let ported, effect(from: ported, to: ported, cause).isForbidden {
             (found.effect.warning, found.effect.isForbidden) = (.noRoute, true)
         }

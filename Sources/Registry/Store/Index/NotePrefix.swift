@@ -7,7 +7,7 @@ package enum NotePrefix: String, CaseIterable, Sendable {
     case thousandCount = "eT"
     /// `position`: how much of this store's replication log those counts cover.
     case countedThrough = "eC"
-    /// `node " " keys " " position`: how much of this store's replication log `Handover` has covered.
+    /// `node " " keys " " position`: how much of this store's replication log `Resealer` has covered.
     case handedOver = "eO"
     /// `node " " charter " " position`: how far `SealingPass` has come in the log.
     case sealedThrough = "eS"

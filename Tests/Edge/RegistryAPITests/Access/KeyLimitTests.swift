@@ -38,7 +38,7 @@ struct KeyLimitTests {
         let key = try await api.makeKey(#""scopes": ["\#(scope)"],"#, as: verizon)
         let order = #"{"operation": "update", "numbers": ["+12122200001", "+12122200002"], "fields": {"cnam": "A"}}"#
         #expect(try await api.ask(.post, "/v1/orders", as: key.token, order).status == 200)
-        try await poll { api.core.registry.orders.isIdle }
+        try await poll { api.core.registry.jobs.isIdle }
         let jobs = try await api.ask(.get, "/v1/orders", as: verizon)["items"]?.elements
         #expect(jobs?.count == (scope == "updateNumber" ? 1 : 0))
     }

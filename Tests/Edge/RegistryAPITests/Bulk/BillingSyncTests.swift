@@ -101,7 +101,7 @@ struct BillingSyncTests {
         api.core.registers.prepare(.unknown(isWritten: true))
         var row = NumberImportRow(line: 0, number: RegistryFixture.number(one), ocn: nil, changes: .none)
         row.state = .suspended
-        _ = try? await api.core.registry.orders.importNumbers(
+        _ = try? await api.core.registry.jobs.importNumbers(
             [row],
             RegistryFixture.request("again", api.core.verizonCaller)
         )

@@ -24,7 +24,7 @@ struct BulkSafetyTests {
     }
 
     private func job(_ id: String) async throws -> JSONValue? {
-        await api.core.registry.orders.waitForJobs()
+        await api.core.registry.jobs.waitForJobs()
         return try await api.must(.get, "/v1/orders/" + id, as: verizon).json
     }
 
@@ -129,7 +129,7 @@ struct BulkSafetyTests {
         let release = #""operation": "release", "ocn": "073H", "where": "#
         #expect(try await order(release + #"{"ocn": "9104"}"#, as: root).status == 422)
         #expect(try await order(release + #"{"areaCode": "212"}"#, as: root).status == 202)
-        await api.core.registry.orders.waitForJobs()
+        await api.core.registry.jobs.waitForJobs()
         #expect(try await number("0000")?["state"] == "assigned")
     }
 
@@ -144,7 +144,7 @@ struct BulkSafetyTests {
     func nullCarrier(selection: String, status: Int) async throws {
         _ = try await order(range)
         #expect(try await order(#""operation": "release", "ocn": null, "# + selection, as: root).status == status)
-        await api.core.registry.orders.waitForJobs()
+        await api.core.registry.jobs.waitForJobs()
         #expect(try await number("0000")?["state"] == "assigned")
     }
 
@@ -264,7 +264,7 @@ struct BulkSafetyTests {
             range.replacing("allocate", with: "release") + #", "ocn": "9104", "job": \#(isJob)"#,
             as: root
         )
-        await api.core.registry.orders.waitForJobs()
+        await api.core.registry.jobs.waitForJobs()
         #expect(try await number("0000")?["state"] == "aging")
         #expect(try await number("0001")?["state"] == "assigned")
     }

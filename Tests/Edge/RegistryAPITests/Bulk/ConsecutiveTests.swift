@@ -96,8 +96,8 @@ struct ConsecutiveTests {
         let core = try await RegistryFixture(limits: limits)
         let world = try await CustomerWorld(core)
         let taken = stride(from: 1000, through: 1096, by: 8).map { RegistryFixture.number("+1212220\($0)") }
-        let others = Order(operation: .allocate, selection: .numbers(taken))
-        _ = try await core.registry.orders.place(others, world.request(core.telnyxCaller))
+        let others = JobSpec(operation: .allocate, selection: .numbers(taken))
+        _ = try await core.registry.jobs.place(others, world.request(core.telnyxCaller))
         var query = AvailableQuery(place: .block(RegistryFixture.block("1212220-1")), limit: 10)
         query.isConsecutive = true
         var found: [TelephoneNumber] = []

@@ -29,7 +29,7 @@ struct UndoTests {
         var reply = try await api.ask(.post, "/v1/orders", as: other ?? token, body, key: key)
         guard reply.status == 202, let id = reply["id"]?.string else { return reply }
         for _ in 0..<20 {
-            await api.core.registry.orders.resumeJobs()
+            await api.core.registry.jobs.resumeJobs()
             reply = try await api.ask(.get, "/v1/orders/\(id)?limit=1000", as: other ?? token)
             guard ["working", "checking"].contains(reply["state"]?.string) else { break }
             api.core.clock.advance(seconds: 5)

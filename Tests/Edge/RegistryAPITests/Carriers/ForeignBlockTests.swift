@@ -249,7 +249,7 @@ struct ForeignBlockTests: CountryFixture {
             let body = #"{"operation": "\#(operation)", \#(members), "job": \#(isJob)}"#
             var reply = try await api.must(.post, "/v1/orders", as: verizon, body)
             if reply.status == 202 {
-                await api.core.registry.orders.waitForJobs()
+                await api.core.registry.jobs.waitForJobs()
                 reply = try await api.must(.get, "/v1/orders/" + (reply["id"]?.string ?? ""), as: verizon)
             }
             try #require(reply["state"]?.string == "done")

@@ -199,7 +199,7 @@ struct ErasureTests {
 
     private func finishJob(_ id: String, as token: String) async throws {
         try #require(try await api.ask(.post, "/v1/orders", as: token, job, key: id).status == 202)
-        await api.core.registry.orders.waitForJobs()
+        await api.core.registry.jobs.waitForJobs()
         try #require(try await send(.get, "/v1/orders/" + id, as: token)["state"] == .string("done"))
     }
 

@@ -98,7 +98,7 @@ struct LogTests {
         func sync(_ lines: Range<Int>, key: String) async throws {
             api.core.clock.advance(seconds: 1)
             try await api.sync("number,state\n" + lines.map { Self.number($0) + ",suspended\n" }.joined(), key: key)
-            while !api.core.registry.orders.isIdle { await Task.yield() }
+            while !api.core.registry.jobs.isIdle { await Task.yield() }
         }
         try await sync(0..<10, key: "small")
         let small = try await cost()

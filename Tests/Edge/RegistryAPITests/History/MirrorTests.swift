@@ -107,9 +107,9 @@ struct MirrorTests {
         let record = try #require(await registry.hooks.versions(after: 0, since: .epoch, limit: 99).versions.last)
             .record
         let auditor = Caller(role: .auditor, actor: "auditor@example.net")
-        #expect(registry.orderBook.reference(of: record, for: api.core.telnyxCaller) == "PO-77")
-        #expect(registry.orderBook.reference(of: record, for: auditor) == nil)
-        #expect(registry.orderBook.reference(of: record, for: nil) == nil)
+        #expect(registry.portOrderBook.reference(of: record, for: api.core.telnyxCaller) == "PO-77")
+        #expect(registry.portOrderBook.reference(of: record, for: auditor) == nil)
+        #expect(registry.portOrderBook.reference(of: record, for: nil) == nil)
         try await step(id, "cancel", as: telnyx)
         let order = try #require(record.port?.order)
         _ = try await registry.erasures.erase(

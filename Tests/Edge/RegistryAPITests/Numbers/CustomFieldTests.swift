@@ -203,7 +203,7 @@ struct CustomFieldTests: MergerFixture {
         let order =
             #"{"operation": "update", "where": {"custom": "cost_center:none", "q": "\#(range)"}, "fields": {"cost_center": "a b"}}"#
         try await api.must(.post, "/v1/orders", as: owned.verizon, order)
-        await api.core.registry.orders.waitForJobs()
+        await api.core.registry.jobs.waitForJobs()
         #expect(try await count("custom=cost_center%3Da%20b") == 1)
     }
 

@@ -93,7 +93,7 @@ struct ManyNumbersTests {
         let suspend = #"{"operation": "suspend", "where": {"q": "jim", "state": "assigned"}}"#
         let job = try await api.ask(.post, "/v1/orders", as: token, suspend, key: "s-1")
         #expect(job.status == 202 && job["id"] == .string("s-1"))
-        await api.core.registry.orders.waitForJobs()
+        await api.core.registry.jobs.waitForJobs()
         let end = try await api.ask(.get, "/v1/orders/s-1", as: token)
         #expect(end["state"] == .string("done"))
         #expect(end["total"] == .number("1") && end["results"]?.elements?.first?["outcome"] == .string("done"))

@@ -37,7 +37,7 @@ struct ReclaimTests {
     @discardableResult
     private func order(_ body: String, key: String, as token: String? = nil) async throws -> Reply {
         let reply = try await api.ask(.post, "/v1/orders", as: token ?? verizon, body, key: key)
-        await api.core.registry.orders.waitForJobs()
+        await api.core.registry.jobs.waitForJobs()
         return reply.status == 202 ? try await api.must(.get, "/v1/orders/" + key, as: token ?? verizon) : reply
     }
 

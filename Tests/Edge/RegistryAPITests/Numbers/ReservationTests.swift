@@ -20,7 +20,7 @@ struct ReservationTests {
 
     private func order(_ members: String, key: String? = nil) async throws -> Reply {
         let reply = try await api.ask(.post, "/v1/orders", as: token, "{\(members)}", key: key)
-        await api.core.registry.orders.waitForJobs()
+        await api.core.registry.jobs.waitForJobs()
         return reply
     }
 

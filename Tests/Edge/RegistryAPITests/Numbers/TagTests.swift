@@ -89,7 +89,7 @@ struct TagTests {
         let caller = api.core.verizonCaller
         #expect(try await api.core.registry.numbers.count(query, caller: caller).count == 1)
         let changes = try NumberChanges(["addTags": "audit"])
-        let order = Order(operation: .update, selection: .holdings(query), changes: changes)
+        let order = JobSpec(operation: .update, selection: .holdings(query), changes: changes)
         #expect(try await world.finish(order, world.request(caller)).total == 1)
         #expect(try await tags(path) == ["audit", "fax", "lobby"])
         #expect(try await tags("/v1/numbers/\(home)2122200103") == ["Fax", "fax-old"])

@@ -180,7 +180,7 @@ struct LastRouteTests {
         try #require(try await api.ask(.post, "/v1/orders", as: telnyx, job, key: "job").status == 200)
         try await api.must(.patch, "/v1/ocns/073H", as: telnyx, noLRN)
         let undo = try await api.must(.post, "/v1/orders", as: telnyx, #"{"operation": "undo", "undoes": "job"}"#)
-        await api.core.registry.orders.waitForJobs()
+        await api.core.registry.jobs.waitForJobs()
         let results = try await api.must(.get, "/v1/orders/\(undo["id"]?.string ?? "")", as: telnyx)
         #expect(try await hasAddress() && results.text.contains("without a route"), "\(results.text)")
     }

@@ -190,8 +190,8 @@ final class Estate {
     }
 
     func finishJobs(at server: TestServer) async {
-        await server.registry.orders.waitForJobs()
+        await server.registry.jobs.waitForJobs()
         let deadline = ContinuousClock.now + Hang.limit
-        while !server.registry.orders.isIdle, ContinuousClock.now < deadline { await Task.yield() }
+        while !server.registry.jobs.isIdle, ContinuousClock.now < deadline { await Task.yield() }
     }
 }

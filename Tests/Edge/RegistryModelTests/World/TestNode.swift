@@ -41,9 +41,9 @@ final class TestNode {
     /// Does the node's background work that is due, and returns everything that happened since the last call.
     func settle(since start: Timestamp) async throws -> Effects {
         let (registry, registers) = (fixture.registry, fixture.registers)
-        await registry.orders.waitForJobs()
+        await registry.jobs.waitForJobs()
         let deadline = ContinuousClock.now + Hang.limit
-        while !registry.orders.isIdle {
+        while !registry.jobs.isIdle {
             try #require(ContinuousClock.now < deadline, "An order's summary was never written.")
             await Task.yield()
         }

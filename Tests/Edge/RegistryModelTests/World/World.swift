@@ -47,7 +47,7 @@ final class World {
     var mirror: NumberMirror?
     /// While true, the right people act and nothing is left to chance.
     private(set) var isSettingUp = true
-    var coverage: RouteCoverage
+    var coverage: EndpointCoverage
     /// The first violation of each rule.
     private(set) var violations: [Rule: Violation] = [:]
 
@@ -61,7 +61,7 @@ final class World {
         random = SplitMix64(seed: SplitMix64.mixed(seed))
         node = try await TestNode()
         oracle = Oracle(now: node.now)
-        coverage = RouteCoverage(routes: node.routes)
+        coverage = EndpointCoverage(routes: node.routes)
         _ = try await node.settle(since: node.now)
         try await setUp()
         isSettingUp = false

@@ -8,8 +8,8 @@ import Testing
 @Suite("Who sees which page")
 struct RoleTests {
     /// Paths with something in the place of their braces.
-    static func path(_ route: PageRoute, _ web: WebFixture) -> String {
-        route.path.replacing("{number}", with: WebFixture.number.description)
+    static func path(_ handler: PageHandler, _ web: WebFixture) -> String {
+        handler.path.replacing("{number}", with: WebFixture.number.description)
             .replacing("{block}", with: "1212220-0").replacing("{ocn}", with: "9104")
             .replacing("{code}", with: "1-212").replacing("{mail}", with: "carrier@test.example")
             .replacing("{id}", with: "nothing").replacing("{node}", with: "1")
@@ -32,12 +32,12 @@ struct RoleTests {
     @Test("Every page answers each role as the table of rights says", arguments: WebFixture.Visitor.allCases)
     func pages(visitor: WebFixture.Visitor) async throws {
         let web = try await WebFixture()
-        for route in RegistryWeb.routes(web.site, web.core.registry)
-        where route.method == .get && !Self.streams.contains(route.path) {
-            let path = Self.path(route, web)
+        for handler in RegistryWeb.handlers(web.site, web.core.registry)
+        where handler.method == .get && !Self.streams.contains(handler.path) {
+            let path = Self.path(handler, web)
             let reply = try await web.ask(.get, path, as: visitor)
             let isAdmitted: Bool =
-                switch route.access {
+                switch handler.access {
                 case .anybody: true
                 case .person: visitor != .nobody
                 case .operation(let operation):
@@ -64,10 +64,12 @@ struct RoleTests {
     @Test("Every form refuses those whom its page refuses, whatever they send", arguments: WebFixture.Visitor.allCases)
     func forms(visitor: WebFixture.Visitor) async throws {
         let web = try await WebFixture()
-        for route in RegistryWeb.routes(web.site, web.core.registry) where route.method == .post {
-            guard !PageRoute.admits(visitor.role.map { Caller(role: $0, actor: "") }, route.access) else { continue }
-            let reply = try await web.post(Self.path(route, web), as: visitor)
-            #expect(reply.status == (visitor == .nobody ? 401 : 403), "\(route.path) as \(visitor): \(reply.status)")
+        for handler in RegistryWeb.handlers(web.site, web.core.registry) where handler.method == .post {
+            guard !PageHandler.admits(visitor.role.map { Caller(role: $0, actor: "") }, handler.access) else {
+                continue
+            }
+            let reply = try await web.post(Self.path(handler, web), as: visitor)
+            #expect(reply.status == (visitor == .nobody ? 401 : 403), "\(handler.path) as \(visitor): \(reply.status)")
         }
     }
 

@@ -95,7 +95,7 @@ struct ImportMappingTests {
             at: web.core.registry.records.now
         )
         (job.importState, job.node, job.total, job.position, job.file) = (.working, 2, 30_000, 3, "march.csv")
-        await web.core.registry.orders.store(import: job)
+        await web.core.registry.jobs.store(import: job)
         #expect(try await jobs().contains(">running<"))
         web.core.clock.advance(seconds: 31)
         let page = try await jobs()
@@ -105,7 +105,7 @@ struct ImportMappingTests {
         #expect(try await web.ask(.get, "/imports/file", as: .carrier).text.contains("Import the file again"))
         // Without a state, the record is as 0.6.0 wrote it.
         (job.importState, job.total, job.done) = (nil, 4, 4)
-        await web.core.registry.orders.store(import: job)
+        await web.core.registry.jobs.store(import: job)
         #expect(try await web.ask(.get, "/imports/file", as: .carrier).text.contains("4 of 4 changed"))
     }
 }

@@ -11,7 +11,7 @@ struct JobListTests {
     init() async throws { web = try await WebFixture() }
 
     private func jobs(_ caller: Caller) async throws -> [JobSummary] {
-        try await web.core.registry.orders.list(after: nil, limit: 50, caller: caller).items
+        try await web.core.registry.jobs.list(after: nil, limit: 50, caller: caller).items
     }
 
     private func order(_ count: Int, first: String, run: String = "real") async throws -> WebFixture.Reply {

@@ -11,16 +11,16 @@ struct OrderQueueTests {
     func turns() async throws {
         let turns = RequestQueue(limit: 1_000, waitingLimit: 2, timeout: .zero)
         let web = try await WebFixture(orderQueue: turns)
-        let (orders, caller) = (web.core.registry.orders, web.core.verizonCaller)
-        let range = Order.Selection.range(first: RegistryFixture.number("\(home)2122201000"), count: 257)
-        _ = try await orders.place(
-            Order(operation: .allocate, selection: range),
+        let (jobs, caller) = (web.core.registry.jobs, web.core.verizonCaller)
+        let range = JobSpec.Selection.range(first: RegistryFixture.number("\(home)2122201000"), count: 257)
+        _ = try await jobs.place(
+            JobSpec(operation: .allocate, selection: range),
             RegistryFixture.request("all", caller)
         )
-        var preview = Order(operation: .lock, selection: range)
+        var preview = JobSpec(operation: .lock, selection: range)
         preview.isDryRun = true
-        _ = try await orders.submit(preview, RegistryFixture.request("preview", caller))
-        await orders.waitForJobs()
+        _ = try await jobs.submit(preview, RegistryFixture.request("preview", caller))
+        await jobs.waitForJobs()
         func lock(_ count: Int) async throws -> Int {
             let list = (1_000..<1_000 + count).map { "\(home)212220\($0)" }.joined(separator: "\n")
             return try await web.post("/numbers/actions", as: .carrier, ["csv": list, "operation": "lock"]).status

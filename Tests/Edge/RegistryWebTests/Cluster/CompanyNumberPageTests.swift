@@ -28,7 +28,7 @@ struct CompanyNumberPageTests {
         #expect(try await page("/numbers?tag=test").contains("of your company (1 number)"))
         let form = ["all": "1", "tag": "test", "operation": "release"]
         let job = try #require(try await web.post("/numbers/actions", as: .systemAdministrator, form).location)
-        await web.core.registry.orders.waitForJobs()
+        await web.core.registry.jobs.waitForJobs()
         let preview = try await page(job)
         #expect(preview.contains("Release 1 number<") && preview.contains("(9104), which belongs to your company"))
         let ticked = ["number": "\(home)2122200772", "operation": "release"]

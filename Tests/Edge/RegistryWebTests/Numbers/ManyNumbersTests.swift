@@ -11,9 +11,9 @@ struct ManyNumbersTests {
     private func fixture() async throws -> WebFixture {
         let web = try await WebFixture()
         let first = RegistryFixture.number("\(home)2122201000")
-        let order = Order(operation: .allocate, selection: .range(first: first, count: 3))
+        let order = JobSpec(operation: .allocate, selection: .range(first: first, count: 3))
         let request = RegistryFixture.request("many", web.core.verizonCaller)
-        _ = try await web.core.registry.orders.place(order, request)
+        _ = try await web.core.registry.jobs.place(order, request)
         return web
     }
 

@@ -38,8 +38,8 @@ struct PortDeskTests {
         let id = try await registry.customers.add(draft, world.request(telnyx)).record.id
         let numbers = world.numbers(count)
         let changes = try NumberChanges(["customer": id.description])
-        _ = try await registry.orders.place(
-            Order(operation: .allocate, selection: .numbers(numbers), changes: changes),
+        _ = try await registry.jobs.place(
+            JobSpec(operation: .allocate, selection: .numbers(numbers), changes: changes),
             world.request(telnyx)
         )
         return (numbers, id)

@@ -56,10 +56,10 @@ struct PortOrderTests {
 
     /// Orders every `step`th number of a range away from the visitor's carrier.
     private func order(_ count: Int, step: Int = 1, in web: WebFixture) async throws -> (String, [TelephoneNumber]) {
-        let range = Order.Selection.range(first: RegistryFixture.number("\(home)2127360000"), count: count * step)
-        let allocation = Order(operation: .allocate, selection: range, changes: .none)
+        let range = JobSpec.Selection.range(first: RegistryFixture.number("\(home)2127360000"), count: count * step)
+        let allocation = JobSpec(operation: .allocate, selection: range, changes: .none)
         let taken = RegistryFixture.request("many", web.core.verizonCaller)
-        let all = try await web.core.registry.orders.place(allocation, taken).results.map(\.number)
+        let all = try await web.core.registry.jobs.place(allocation, taken).results.map(\.number)
         let numbers = stride(from: 0, to: all.count, by: step).map { all[$0] }
         let draft = PortOrderDraft(numbers: numbers, dueAt: web.core.clock.now.adding(days: 7))
         let place = RegistryFixture.request("place", web.core.telnyxCaller)

@@ -37,7 +37,7 @@ struct BulkParityTests {
 
     @Test("Orders, jobs and their dry runs, for every role and operation", arguments: Situation.allCases)
     func orders(situation: Situation) async throws {
-        let operations = Order.Operation.allCases.filter { $0 != .undo }
+        let operations = JobSpec.Operation.allCases.filter { $0 != .undo }
         var numbers = try await prepare(3 * Actor.allCases.count * operations.count, situation)[...]
         let dryRun = registry.dryRun()
         for actor in Actor.allCases {
@@ -64,14 +64,14 @@ struct BulkParityTests {
     func imports(situation: Situation) async throws {
         let actors = [Actor.carrier, .manager, .gainingCarrier, .administrator]
         var numbers = try await prepare(2 * actors.count, situation)[...]
-        let operation: Order.Operation = [.available, .reserved].contains(situation) ? .allocate : .update
+        let operation: JobSpec.Operation = [.available, .reserved].contains(situation) ? .allocate : .update
         let holder = [.portDue, .orderDue].contains(situation) ? RegistryFixture.telnyx : RegistryFixture.verizon
         for actor in actors {
             let (one, many) = (numbers.removeFirst(), numbers.removeFirst())
             let expected = try await single(operation, one, actor, in: registry)
             let changes = try NumberChanges(["cnam": "NEW NAME"])
             let row = NumberImportRow(line: 1, number: many, ocn: holder, changes: changes)
-            let report = try await registry.orders.importNumbers([row], request(actor, many))
+            let report = try await registry.jobs.importNumbers([row], request(actor, many))
             #expect(report.problems.isEmpty == (expected == "done"), "\(actor): \(report.problems)")
             #expect(try await effect(on: many) == effect(on: one), "\(actor)")
         }
@@ -102,7 +102,7 @@ struct BulkParityTests {
     func jobParts() async throws {
         let numbers = try await world.allocate(1_100, to: world.acme)
         let id = try await world.order(numbers)
-        let order = Order(operation: .lock, selection: .holdings(HoldingsQuery(limit: 1)))
+        let order = JobSpec(operation: .lock, selection: .holdings(HoldingsQuery(limit: 1)))
         #expect(try await world.finish(order, world.request(world.user(of: world.acme))).counts.done == 1_100)
         #expect(try await world.portOrder(id).state == .cancelled)
     }
@@ -116,17 +116,17 @@ struct BulkParityTests {
         for reference in ["acme", "nobody"] {
             let changes = try NumberChanges(["customer": reference])
             var texts: [String] = []
-            for operation in [Order.Operation.allocate, .update] {
-                var order = Order(operation: operation, selection: .numbers([number]), changes: changes)
+            for operation in [JobSpec.Operation.allocate, .update] {
+                var order = JobSpec(operation: operation, selection: .numbers([number]), changes: changes)
                 order.ocn = RegistryFixture.verizon
                 do {
-                    texts.append("\(try await registry.orders.place(order, world.request(stranger)))")
+                    texts.append("\(try await registry.jobs.place(order, world.request(stranger)))")
                 } catch {
                     texts.append("\(error)")
                 }
             }
             let row = NumberImportRow(line: 1, number: number, ocn: RegistryFixture.verizon, changes: changes)
-            let imported = await Answer.of { try await registry.orders.importNumbers([row], world.request(stranger)) }
+            let imported = await Answer.of { try await registry.jobs.importNumbers([row], world.request(stranger)) }
             texts.append("\(imported)")
             answers.insert(texts.joined().replacing(reference, with: ""))
         }
@@ -140,12 +140,12 @@ struct BulkParityTests {
         let fixture = try await RegistryFixture(policy: policy)
         let first = RegistryFixture.number("+12127361000")
         fixture.registers.prepare(.refused(.overloaded))
-        let order = Order(operation: .allocate, selection: .range(first: first, count: 3))
-        let report = try await fixture.registry.orders.place(order, world.request(fixture.verizonCaller))
+        let order = JobSpec(operation: .allocate, selection: .range(first: first, count: 3))
+        let report = try await fixture.registry.jobs.place(order, world.request(fixture.verizonCaller))
         #expect(report.count { if case .unavailable = $0 { true } else { false } } == 3)
         fixture.registers.prepare(.refused(.overloaded))
         let row = NumberImportRow(line: 1, number: first, ocn: nil, changes: .none)
-        let imported = try await fixture.registry.orders.importNumbers([row], world.request(fixture.verizonCaller))
+        let imported = try await fixture.registry.jobs.importNumbers([row], world.request(fixture.verizonCaller))
         #expect(imported.changed == 0 && imported.problems.count == 1)
     }
 
@@ -205,7 +205,7 @@ struct BulkParityTests {
     // MARK: - Actions, each with its outcome as "done" or a refusal's code
 
     private func single(
-        _ operation: Order.Operation,
+        _ operation: JobSpec.Operation,
         _ number: TelephoneNumber,
         _ actor: Actor,
         in registry: Registry
@@ -231,8 +231,8 @@ struct BulkParityTests {
         }
     }
 
-    private func order(_ operation: Order.Operation, _ number: TelephoneNumber) throws -> Order {
-        var order = Order(operation: operation, selection: .range(first: number, count: 1))
+    private func order(_ operation: JobSpec.Operation, _ number: TelephoneNumber) throws -> JobSpec {
+        var order = JobSpec(operation: operation, selection: .range(first: number, count: 1))
         if operation.isTaking { order.ocn = RegistryFixture.verizon }
         if operation == .allocate || operation == .update {
             order.changes = try NumberChanges(["cnam": "NEW NAME"])
@@ -241,7 +241,7 @@ struct BulkParityTests {
     }
 
     private func bulk(
-        _ operation: Order.Operation,
+        _ operation: JobSpec.Operation,
         _ number: TelephoneNumber,
         _ actor: Actor,
         isDryRun: Bool
@@ -249,7 +249,7 @@ struct BulkParityTests {
         var order = try order(operation, number)
         order.isDryRun = isDryRun
         do throws(RequestFailure) {
-            let result = try await registry.orders.place(order, request(actor, number)).results[0]
+            let result = try await registry.jobs.place(order, request(actor, number)).results[0]
             if case .rejected(let refusal) = result.outcome { return refusal.code }
             return result.isDone ? "done" : "\(result.outcome)"
         } catch {
@@ -259,7 +259,8 @@ struct BulkParityTests {
     }
 
     /// Whether the job did it.
-    private func runJob(_ operation: Order.Operation, _ number: TelephoneNumber, _ actor: Actor) async throws -> Bool {
+    private func runJob(_ operation: JobSpec.Operation, _ number: TelephoneNumber, _ actor: Actor) async throws -> Bool
+    {
         do {
             return try await world.finish(order(operation, number), request(actor, number)).counts.done == 1
         } catch RequestFailure.rejected {
@@ -285,8 +286,8 @@ struct BulkParityTests {
     func place() async throws {
         let number = try await world.allocate(1, to: world.acme)[0]
         let changes = try NumberChanges(["location_zip": "99501"])
-        let order = Order(operation: .update, selection: .numbers([number]), changes: changes)
-        _ = try await registry.orders.place(order, request(.carrier, number))
+        let order = JobSpec(operation: .update, selection: .numbers([number]), changes: changes)
+        _ = try await registry.jobs.place(order, request(.carrier, number))
         #expect(try await world.record(number)?.location?.hasPrefix("Anchorage") == true)
     }
 }

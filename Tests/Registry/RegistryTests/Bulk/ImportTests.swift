@@ -108,16 +108,16 @@ struct ImportTests {
         var counts: [[Int]] = []
         for (id, name) in [("a", "ONE"), ("b", "ONE"), ("c", "TWO")] {
             let request = RegistryFixture.request(id, caller)
-            let report = try await fixture.registry.orders.importNumbers(try rows(name), request)
+            let report = try await fixture.registry.jobs.importNumbers(try rows(name), request)
             counts.append([report.changed, report.unchanged, report.problems.count])
         }
         #expect(counts == [[2, 0, 0], [0, 2, 0], [2, 0, 0]])
         // A part that is retried after a lost response returns the original results.
         let repeated = RegistryFixture.request("c", caller)
-        let again = try await fixture.registry.orders.importNumbers(try rows("TWO"), repeated)
+        let again = try await fixture.registry.jobs.importNumbers(try rows("TWO"), repeated)
         #expect([again.changed, again.unchanged] == [2, 0])
         let request = RegistryFixture.request("d", fixture.telnyxCaller)
-        let report = try await fixture.registry.orders.importNumbers(try rows("X"), request)
+        let report = try await fixture.registry.jobs.importNumbers(try rows("X"), request)
         #expect(report.problems.count == 2)
     }
 
@@ -147,7 +147,7 @@ struct ImportTests {
             var result: [String] = []
             // The second file is retried, sent as a new request, and sent by a rival who must not learn that it matches.
             for (id, caller) in [("a", own), ("b", own), ("b", own), ("c", own), ("d", rival)] {
-                let report = try await fixture.registry.orders.importNumbers(
+                let report = try await fixture.registry.jobs.importNumbers(
                     id == "a" ? first : second,
                     isCaughtUp: isCaughtUp,
                     RegistryFixture.request(id, caller)
@@ -175,7 +175,7 @@ struct ImportTests {
         }
         let own = try row(2, "+12122200001")
         let request = RegistryFixture.request("a", fixture.verizonCaller)
-        _ = try await fixture.registry.orders.importNumbers([own], request)
+        _ = try await fixture.registry.jobs.importNumbers([own], request)
         var draft = AreaCodeDraft()
         draft.status = .closed
         let areaCode = try #require(AreaCode("212"))
@@ -184,7 +184,7 @@ struct ImportTests {
         let before = fixture.registers.proposalCount
         let rows = [own] + (try ["+12122200002", "+19112200001"].enumerated().map { try row($0 + 3, $1) })
         let again = RegistryFixture.request("b", fixture.verizonCaller)
-        let report = try await fixture.registry.orders.importNumbers(rows, again)
+        let report = try await fixture.registry.jobs.importNumbers(rows, again)
         #expect(report.unchanged == 1 && report.problems.map(\.line) == [3, 4])
         #expect(fixture.registers.proposalCount == before + 1)
     }
@@ -193,11 +193,11 @@ struct ImportTests {
     func holdings() async throws {
         let fixture = try await RegistryFixture()
         let caller = fixture.verizonCaller
-        let order = Order(
+        let order = JobSpec(
             operation: .allocate,
             selection: .range(first: RegistryFixture.number("+12122200000"), count: 30)
         )
-        _ = try await fixture.registry.orders.place(order, RegistryFixture.request("o", caller))
+        _ = try await fixture.registry.jobs.place(order, RegistryFixture.request("o", caller))
         _ = try await fixture.registry.numbers.release(
             RegistryFixture.number("+12122200005"),
             RegistryFixture.request("r", caller)

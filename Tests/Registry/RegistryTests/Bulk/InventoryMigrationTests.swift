@@ -35,7 +35,7 @@ struct InventoryMigrationTests {
         caller: Caller? = nil
     ) async throws -> ImportReport {
         let request = RegistryFixture.request(id, caller ?? fixture.administrator)
-        return try await fixture.registry.orders.migrate(Self.rows, from: "old.csv", isDryRun: isDryRun, request)
+        return try await fixture.registry.jobs.migrate(Self.rows, from: "old.csv", isDryRun: isDryRun, request)
     }
 
     @Test("Rows are decided independently; a dry run gives the same results without writing; a rerun changes nothing")

@@ -9,8 +9,8 @@ import Wire
 struct JobTests {
     private let first = RegistryFixture.number("+12122200000")
 
-    private func range(_ count: Int, dry: Bool = false, all: Bool = false) -> Order {
-        Order(
+    private func range(_ count: Int, dry: Bool = false, all: Bool = false) -> JobSpec {
+        JobSpec(
             operation: .allocate,
             selection: .range(first: first, count: count),
             isDryRun: dry,
@@ -25,7 +25,7 @@ struct JobTests {
         let lastKey = RegisterKeys.key(try #require(first.advanced(by: count - 1)))
         // An all-or-nothing job checks every number first, and a pause would hold that check too.
         registers.pause(all ? lastKey : firstKey)
-        _ = try await fixture.registry.orders.submit(range(count, all: all), request)
+        _ = try await fixture.registry.jobs.submit(range(count, all: all), request)
         if all {
             await registers.arrival(lastKey)
             registers.pause(firstKey)
@@ -56,20 +56,20 @@ struct JobTests {
         let request = RegistryFixture.request("job", caller)
         var order = range(2_500)
         order.changes = try NumberChanges(["cnam": "ACME 100%", "notes": "two\nlines"])
-        let job = try await fixture.registry.orders.submit(order, request)
+        let job = try await fixture.registry.jobs.submit(order, request)
         #expect(job.total == 2_500)
         let end = try await fixture.registry.endedJob("job", caller)
         #expect(end.step == .done)
         #expect(end.counts.done == 2_499 && end.counts.rejected == 1)
         #expect(try await holdings(fixture, caller) == 2_499)
-        let results = await fixture.registry.orders.results(of: end, from: 1_499, limit: 3)
+        let results = await fixture.registry.jobs.results(of: end, from: 1_499, limit: 3)
         #expect(results.map(\.number) == (1_499..<1_502).compactMap { first.advanced(by: $0) })
         guard case .rejected(.taken(RegistryFixture.telnyx, _)) = results[1].outcome, case .done = results[2].outcome
         else { throw Unexpected() }
-        let again = try await fixture.registry.orders.submit(order, request)
+        let again = try await fixture.registry.jobs.submit(order, request)
         #expect(again == end)
         await #expect(throws: RequestFailure.rejected(.requestIDReused(.allocateNumber))) {
-            try await fixture.registry.orders.submit(range(2_400), request)
+            try await fixture.registry.jobs.submit(range(2_400), request)
         }
     }
 
@@ -81,13 +81,13 @@ struct JobTests {
         let theirs = RegistryFixture.request("t", fixture.telnyxCaller)
         _ = try await fixture.registry.numbers.allocate(taken, to: nil, changes: .none, theirs)
         for (id, order) in [("dry", range(2_000, dry: true)), ("all", range(2_000, all: true))] {
-            _ = try await fixture.registry.orders.submit(order, RegistryFixture.request(id, caller))
+            _ = try await fixture.registry.jobs.submit(order, RegistryFixture.request(id, caller))
             let job = try await fixture.registry.endedJob(id, caller)
             #expect(job.step == .notDone)
             #expect(job.counts.possible == 1_999 && job.counts.rejected == 1 && job.counts.done == 0)
         }
         #expect(try await holdings(fixture, caller) == 0)
-        _ = try await fixture.registry.orders.submit(range(1_200, all: true), RegistryFixture.request("fits", caller))
+        _ = try await fixture.registry.jobs.submit(range(1_200, all: true), RegistryFixture.request("fits", caller))
         let fits = try await fixture.registry.endedJob("fits", caller)
         #expect(fits.step == .done && fits.counts.done == 1_200)
     }
@@ -112,17 +112,17 @@ struct JobTests {
         let fixture = try await RegistryFixture()
         let caller = fixture.verizonCaller
         let query = AvailableQuery(place: .block(RegistryFixture.block("1212220")), limit: 1)
-        let order = Order(operation: .allocate, selection: .matching(query, count: 2_300))
-        _ = try await fixture.registry.orders.submit(order, RegistryFixture.request("m", caller))
+        let order = JobSpec(operation: .allocate, selection: .matching(query, count: 2_300))
+        _ = try await fixture.registry.jobs.submit(order, RegistryFixture.request("m", caller))
         let job = try await fixture.registry.endedJob("m", caller)
         #expect(job.step == .done && job.counts.done == 2_300)
-        let results = await fixture.registry.orders.results(of: job, from: 0, limit: 1_000)
+        let results = await fixture.registry.jobs.results(of: job, from: 0, limit: 1_000)
         #expect(results.count == 1_000)
         #expect(try await holdings(fixture, caller) == 2_300)
         var narrow = query
         narrow.place = .block(RegistryFixture.block("1212221-4"))
-        let more = Order(operation: .allocate, selection: .matching(narrow, count: 1_700))
-        _ = try await fixture.registry.orders.submit(more, RegistryFixture.request("n", caller))
+        let more = JobSpec(operation: .allocate, selection: .matching(narrow, count: 1_700))
+        _ = try await fixture.registry.jobs.submit(more, RegistryFixture.request("n", caller))
         let rest = try await fixture.registry.endedJob("n", caller)
         #expect(rest.counts.done == 1_000 && rest.total == 1_000)
     }
@@ -132,10 +132,10 @@ struct JobTests {
         let fixture = try await RegistryFixture()
         let town = TestPlaces().places(named: "San Rafael", limit: 1)[0]
         let query = AvailableQuery(place: .all([.areaCode(415), .town(town)]), limit: 1)
-        let order = Order(operation: .allocate, selection: .matching(query, count: 2))
-        _ = try await fixture.registry.orders.submit(order, RegistryFixture.request("m", fixture.verizonCaller))
+        let order = JobSpec(operation: .allocate, selection: .matching(query, count: 2))
+        _ = try await fixture.registry.jobs.submit(order, RegistryFixture.request("m", fixture.verizonCaller))
         let job = try await fixture.registry.endedJob("m", fixture.verizonCaller)
-        let results = await fixture.registry.orders.results(of: job, from: 0, limit: 10)
+        let results = await fixture.registry.jobs.results(of: job, from: 0, limit: 10)
         #expect(results.map(\.number.digits) == ["14154540000", "14154540001"])
     }
 
@@ -146,7 +146,7 @@ struct JobTests {
         // Node 1 stops in the middle of the second part.
         let key = RegisterKeys.key(try #require(first.advanced(by: 1_500)))
         fixture.registers.pause(key)
-        _ = try await fixture.registry.orders.submit(range(3_000), RegistryFixture.request("job", caller))
+        _ = try await fixture.registry.jobs.submit(range(3_000), RegistryFixture.request("job", caller))
         await fixture.registers.arrival(key)
         fixture.registers.admitNewChanges(of: key)
         fixture.clock.advance(days: 1)
@@ -160,7 +160,7 @@ struct JobTests {
         // Node 1 comes back and completes its part, which must change nothing.
         fixture.registers.resume(key)
         #expect(try await fixture.registry.endedJob("job", caller) == job)
-        let results = await peer.orders.results(of: job, from: 1_000, limit: 1_000)
+        let results = await peer.jobs.results(of: job, from: 1_000, limit: 1_000)
         let writtenOnce = results.count { if case .done(version: 1) = $0.outcome { true } else { false } }
         #expect(writtenOnce == 1_000)
         #expect(try await holdings(fixture, caller) == 3_000)
@@ -173,13 +173,13 @@ struct JobTests {
         try await submitPaused(count: 3, all: true, fixture)
         fixture.registers.admitNewChanges(of: key)
         let peer = await fixture.peer(NodeID(2)).registry
-        _ = try await peer.orders.cancel(RegistryFixture.request("job", caller).id, caller: caller)
+        _ = try await peer.jobs.cancel(RegistryFixture.request("job", caller).id, caller: caller)
         fixture.clock.advance(seconds: 60)
-        await peer.orders.resumeJobs()
+        await peer.jobs.resumeJobs()
         #expect(try await peer.endedJob("job", caller).step == .cancelled)
 
         fixture.registers.resume(key)
-        await fixture.registry.orders.waitForJobs()
+        await fixture.registry.jobs.waitForJobs()
         #expect(try await holdings(fixture, caller) == 0)
     }
 
@@ -189,15 +189,15 @@ struct JobTests {
         let (registers, caller) = (fixture.registers, fixture.verizonCaller)
         let key = RegisterKeys.key(try #require(first.advanced(by: 1)))
         registers.pause(key)
-        _ = try await fixture.registry.orders.submit(range(3), RegistryFixture.request("job", caller))
+        _ = try await fixture.registry.jobs.submit(range(3), RegistryFixture.request("job", caller))
         await registers.arrival(key)
         registers.setQuorumReachable(false)
         registers.resume(key)
-        await fixture.registry.orders.waitForJobs()
+        await fixture.registry.jobs.waitForJobs()
         registers.setQuorumReachable(true)
         #expect(try await holdings(fixture, caller) == 1)
 
-        await fixture.registry.orders.resumeJobs()
+        await fixture.registry.jobs.resumeJobs()
         let job = try await fixture.registry.endedJob("job", caller)
         #expect(job.step == .done && job.counts.done == 3)
         #expect(try await holdings(fixture, caller) == 3)
@@ -212,7 +212,7 @@ struct JobTests {
         let (registers, caller) = (fixture.registers, fixture.verizonCaller)
         let request = RegistryFixture.request("job", caller)
         try await submitPaused(count: 1_001, all: isAllOrNothing, fixture)
-        let asked = try await fixture.registry.orders.cancel(request.id, caller: caller)
+        let asked = try await fixture.registry.jobs.cancel(request.id, caller: caller)
         #expect(asked.isCancelled)
         registers.resume(RegisterKeys.key(first))
         // The job completes the part that it has begun.
@@ -225,7 +225,7 @@ struct JobTests {
         }
         #expect(try await holdings(fixture, caller) == job.counts.done)
         #expect(
-            await refusal { try await fixture.registry.orders.cancel(request.id, caller: fixture.telnyxCaller) }
+            await refusal { try await fixture.registry.jobs.cancel(request.id, caller: fixture.telnyxCaller) }
                 == .notFound
         )
     }
@@ -234,14 +234,14 @@ struct JobTests {
     func access() async throws {
         let fixture = try await RegistryFixture()
         let request = RegistryFixture.request("job", fixture.verizonCaller)
-        _ = try await fixture.registry.orders.submit(range(10), request)
+        _ = try await fixture.registry.jobs.submit(range(10), request)
         #expect(
-            await refusal { try await fixture.registry.orders.job(request.id, caller: fixture.telnyxCaller) }
+            await refusal { try await fixture.registry.jobs.job(request.id, caller: fixture.telnyxCaller) }
                 == .notFound
         )
         var other = range(10)
         other.ocn = RegistryFixture.telnyx
         let theirs = RegistryFixture.request("theirs", fixture.verizonCaller)
-        #expect(await refusal { try await fixture.registry.orders.submit(other, theirs) } != nil)
+        #expect(await refusal { try await fixture.registry.jobs.submit(other, theirs) } != nil)
     }
 }

@@ -7,7 +7,7 @@ import Wire
 
 @Suite("Orders")
 struct OrderTests {
-    private func isDone(_ result: OrderReport.Result) -> Bool {
+    private func isDone(_ result: JobReport.Result) -> Bool {
         if case .done = result.outcome { true } else { false }
     }
 
@@ -21,20 +21,20 @@ struct OrderTests {
             changes: .none,
             RegistryFixture.request("t", fixture.telnyxCaller)
         )
-        let order = Order(operation: .allocate, selection: .range(first: first, count: 10))
-        let report = try await fixture.registry.orders.place(order, RegistryFixture.request("o", fixture.verizonCaller))
+        let order = JobSpec(operation: .allocate, selection: .range(first: first, count: 10))
+        let report = try await fixture.registry.jobs.place(order, RegistryFixture.request("o", fixture.verizonCaller))
         #expect(report.results.count == 10)
         #expect(report.results.count(where: isDone) == 9)
         guard case .rejected(.taken(RegistryFixture.telnyx, _)) = report.results[3].outcome else { throw Unexpected() }
-        let again = try await fixture.registry.orders.place(order, RegistryFixture.request("o", fixture.verizonCaller))
+        let again = try await fixture.registry.jobs.place(order, RegistryFixture.request("o", fixture.verizonCaller))
         #expect(again.results.map(isDone) == report.results.map(isDone))
     }
 
     @Test("A dry run writes nothing")
     func dryRun() async throws {
         let fixture = try await RegistryFixture()
-        let order = Order(operation: .allocate, selection: .block(RegistryFixture.block("1212220-0")), isDryRun: true)
-        let report = try await fixture.registry.orders.place(order, RegistryFixture.request("o", fixture.verizonCaller))
+        let order = JobSpec(operation: .allocate, selection: .block(RegistryFixture.block("1212220-0")), isDryRun: true)
+        let report = try await fixture.registry.jobs.place(order, RegistryFixture.request("o", fixture.verizonCaller))
         #expect(report.state == .notDone)
         #expect(report.results.count == 1_000)
         #expect(report.results.allSatisfy(isDone))
@@ -56,8 +56,8 @@ struct OrderTests {
             changes: .none,
             RegistryFixture.request("t", fixture.telnyxCaller)
         )
-        let order = Order(operation: .allocate, selection: .range(first: first, count: 3), isAllOrNothing: true)
-        let report = try await fixture.registry.orders.place(order, RegistryFixture.request("o", fixture.verizonCaller))
+        let order = JobSpec(operation: .allocate, selection: .range(first: first, count: 3), isAllOrNothing: true)
+        let report = try await fixture.registry.jobs.place(order, RegistryFixture.request("o", fixture.verizonCaller))
         #expect(report.state == .notDone)
         #expect(!report.results.contains(where: isDone))
         guard
@@ -73,11 +73,11 @@ struct OrderTests {
         let fixture = try await RegistryFixture()
         let numbers = ["+12122200100", "+12122200101"].map(RegistryFixture.number)
         let (registers, keys) = (fixture.registers, numbers.map { RegisterKeys.key($0) })
-        let order = Order(operation: .allocate, selection: .numbers(numbers), isAllOrNothing: true)
+        let order = JobSpec(operation: .allocate, selection: .numbers(numbers), isAllOrNothing: true)
         let request = RegistryFixture.request("o", fixture.verizonCaller)
         // Both numbers pass the check, and then the allocation of the first one fails.
         registers.pause(keys[1])
-        let first = Task { try await fixture.registry.orders.place(order, request) }
+        let first = Task { try await fixture.registry.jobs.place(order, request) }
         await registers.arrival(keys[1])
         registers.pause(keys[0])
         registers.resume(keys[1])
@@ -85,37 +85,37 @@ struct OrderTests {
         registers.prepare(.refused(.noQuorum))
         registers.resume(keys[0])
         await #expect(throws: RequestFailure.unknown) { try await first.value }
-        #expect(try await fixture.registry.orders.place(order, request).results.map(\.isDone) == [true, true])
+        #expect(try await fixture.registry.jobs.place(order, request).results.map(\.isDone) == [true, true])
     }
 
     @Test("Numbers that the registry picks are the same when the request is repeated")
     func matching() async throws {
         let fixture = try await RegistryFixture()
         let query = AvailableQuery(place: .areaCode(212), limit: 25)
-        let order = Order(operation: .allocate, selection: .matching(query, count: 25))
+        let order = JobSpec(operation: .allocate, selection: .matching(query, count: 25))
         let request = RegistryFixture.request("o", fixture.verizonCaller)
-        let first = try await fixture.registry.orders.place(order, request)
-        let second = try await fixture.registry.orders.place(order, request)
+        let first = try await fixture.registry.jobs.place(order, request)
+        let second = try await fixture.registry.jobs.place(order, request)
         #expect(first.results.count == 25)
         #expect(first.results.allSatisfy(isDone))
         #expect(first.results.map(\.number) == second.results.map(\.number))
-        let other = try await fixture.registry.orders.place(order, RegistryFixture.request("p", fixture.verizonCaller))
+        let other = try await fixture.registry.jobs.place(order, RegistryFixture.request("p", fixture.verizonCaller))
         #expect(Set(other.results.map(\.number)).isDisjoint(with: first.results.map(\.number)))
-        let smaller = Order(operation: .allocate, selection: .matching(query, count: 5))
+        let smaller = JobSpec(operation: .allocate, selection: .matching(query, count: 5))
         await #expect(throws: RequestFailure.rejected(.requestIDReused(.allocateNumber))) {
-            try await fixture.registry.orders.place(smaller, request)
+            try await fixture.registry.jobs.place(smaller, request)
         }
     }
 
     @Test("An order beyond the limit is refused as a whole")
     func tooLarge() async throws {
         let fixture = try await RegistryFixture()
-        let order = Order(
+        let order = JobSpec(
             operation: .allocate,
             selection: .range(first: RegistryFixture.number("+12122200000"), count: 10_001)
         )
         await #expect(throws: RequestFailure.tooLarge(count: 10_001, limit: 10_000)) {
-            try await fixture.registry.orders.place(order, RegistryFixture.request("o", fixture.verizonCaller))
+            try await fixture.registry.jobs.place(order, RegistryFixture.request("o", fixture.verizonCaller))
         }
     }
 }

@@ -20,18 +20,18 @@ struct ReportTests {
             ("o1", "+12122200000", 750, fixture.verizonCaller), ("o2", "+12122203000", 10, fixture.telnyxCaller),
             ("o3", "+12122210000", 1, fixture.verizonCaller),
         ] {
-            let order = Order(
+            let order = JobSpec(
                 operation: .allocate,
                 selection: .range(first: RegistryFixture.number(first), count: count)
             )
-            _ = try await registry.orders.place(order, RegistryFixture.request(id, caller))
+            _ = try await registry.jobs.place(order, RegistryFixture.request(id, caller))
         }
         fixture.clock.advance(days: 30)
-        let release = Order(
+        let release = JobSpec(
             operation: .release,
             selection: .range(first: RegistryFixture.number("+12122200000"), count: 50)
         )
-        _ = try await registry.orders.place(release, RegistryFixture.request("r", fixture.verizonCaller))
+        _ = try await registry.jobs.place(release, RegistryFixture.request("r", fixture.verizonCaller))
         return fixture
     }
 

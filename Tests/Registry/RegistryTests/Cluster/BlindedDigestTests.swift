@@ -39,7 +39,7 @@ struct BlindedDigestTests {
         )
         var row = NumberImportRow(line: 1, number: numbers[2], ocn: nil, changes: try NumberChanges(["customer": "A2"]))
         row.customer = ListedCustomer(name: "Globex", reference: "A2")
-        _ = try await node.orders.importNumbers([row], ask("import"))
+        _ = try await node.jobs.importNumbers([row], ask("import"))
         let stored = try #require(fixture.registers.local(RegisterKeys.key(numbers[2]))).version.content
         return digests.map { "\($0)" } + [try #require(try NumberRecord(decoding: stored).customer).description]
     }

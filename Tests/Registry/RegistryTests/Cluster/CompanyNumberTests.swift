@@ -50,10 +50,10 @@ struct CompanyNumberTests {
     private func aging() async throws -> [Int] { try await lines(query { $0.state = .aging }) }
 
     @discardableResult
-    private func finish(_ order: Order, _ request: RegistryRequest) async throws -> OrderJob {
-        _ = try await registry.orders.submit(order, request)
-        await registry.orders.waitForJobs()
-        return try await registry.orders.job(request.id, caller: request.caller)
+    private func finish(_ order: JobSpec, _ request: RegistryRequest) async throws -> BulkJob {
+        _ = try await registry.jobs.submit(order, request)
+        await registry.jobs.waitForJobs()
+        return try await registry.jobs.job(request.id, caller: request.caller)
     }
 
     // MARK: - Selections
@@ -61,7 +61,7 @@ struct CompanyNumberTests {
     @Test("A job covers only the company's carriers until it names another", arguments: ["tag", "all", "range"])
     func jobs(kind: String) async throws {
         let filter = query { $0.tag = kind == "tag" ? "test" : nil }
-        var order = Order(
+        var order = JobSpec(
             operation: .release,
             selection: kind == "range" ? .range(first: number(0), count: 6) : .holdings(filter)
         )
@@ -78,14 +78,14 @@ struct CompanyNumberTests {
     @Test("A range skips the numbers of others, and the preview of a list names their carriers")
     func atOnce() async throws {
         _ = try await registry.numbers.suspend(number(1), cluster.beta.request)
-        var order = Order(operation: .suspend, selection: .range(first: number(0), count: 6))
-        let report = try await registry.orders.place(order, alpha.request)
+        var order = JobSpec(operation: .suspend, selection: .range(first: number(0), count: 6))
+        let report = try await registry.jobs.place(order, alpha.request)
         #expect(report.results.filter(\.isDone).map { line($0.number) } == [0, 3])
-        await #expect(throws: RequestFailure.self) { try await registry.orders.place(order, cluster.gamma.request) }
+        await #expect(throws: RequestFailure.self) { try await registry.jobs.place(order, cluster.gamma.request) }
 
-        order = Order(operation: .release, selection: .numbers([0, 2, 4].map(number)))
+        order = JobSpec(operation: .release, selection: .numbers([0, 2, 4].map(number)))
         let (preview, request) = (ChangePreview(for: try alpha.caller), try alpha.request)
-        _ = try await preview.observing { try await registry.dryRun().orders.place(order, request) }
+        _ = try await preview.observing { try await registry.dryRun().jobs.place(order, request) }
         #expect(
             await registry.routes.warnings(beyondLossesOf: preview) == [
                 "This changes numbers of Guest (777B), which belongs to no member company.",
@@ -97,10 +97,10 @@ struct CompanyNumberTests {
     @Test("An undo covers the caller's whole release, but not another company's with the same ID")
     func undo() async throws {
         let own = RegistryFixture.request("cleanup", try alpha.caller)
-        _ = try await registry.orders.place(Order(operation: .release, selection: .numbers([0, 2].map(number))), own)
+        _ = try await registry.jobs.place(JobSpec(operation: .release, selection: .numbers([0, 2].map(number))), own)
         _ = try await registry.numbers.release(number(1), RegistryFixture.request("cleanup", cluster.beta.caller))
         try await finish(
-            Order(operation: .reclaim, selection: .holdings(query { $0.release = ReleaseFilter(own.id) })),
+            JobSpec(operation: .reclaim, selection: .holdings(query { $0.release = ReleaseFilter(own.id) })),
             alpha.request
         )
         #expect(try await aging() == [])
@@ -113,7 +113,7 @@ struct CompanyNumberTests {
     func unconfirmed() async throws {
         alpha.registers.refuseReads(of: RegisterKeys.charter)
         for ocn in [guest, nil] {
-            let order = Order(operation: .suspend, selection: .range(first: number(0), count: 6), ocn: ocn)
+            let order = JobSpec(operation: .suspend, selection: .range(first: number(0), count: 6), ocn: ocn)
             let job = try await finish(order, alpha.request)
             #expect(job.step == .working && job.position == 0)
         }
@@ -121,25 +121,25 @@ struct CompanyNumberTests {
 
     @Test("A running job stops when its carrier goes to another member, and is hidden from the other companies")
     func runningJob() async throws {
-        let (orders, request, key) = (registry.orders, try alpha.request, RegisterKeys.key(number(2)))
-        let order = Order(operation: .suspend, selection: .range(first: number(0), count: 1_001), ocn: guest)
+        let (jobs, request, key) = (registry.jobs, try alpha.request, RegisterKeys.key(number(2)))
+        let order = JobSpec(operation: .suspend, selection: .range(first: number(0), count: 1_001), ocn: guest)
         alpha.registers.pause(key)
-        _ = try await orders.submit(order, request)
+        _ = try await jobs.submit(order, request)
         await alpha.registers.arrival(key)
-        let listed = try await orders.list(after: nil, limit: 10, caller: alpha.caller).items.map(\.id)
+        let listed = try await jobs.list(after: nil, limit: 10, caller: alpha.caller).items.map(\.id)
         try await cluster.list([guest], with: "beta")
         let gamma = try cluster.gamma.caller
-        #expect(try await orders.list(after: nil, limit: 10, caller: gamma).items.isEmpty && listed.count == 1)
+        #expect(try await jobs.list(after: nil, limit: 10, caller: gamma).items.isEmpty && listed.count == 1)
         for id in listed + [request.id] {
-            #expect(await refusal { try await orders.job(id, caller: gamma) } == .notFound)
-            #expect(await refusal { try await orders.cancel(id, caller: gamma) } == .notFound)
+            #expect(await refusal { try await jobs.job(id, caller: gamma) } == .notFound)
+            #expect(await refusal { try await jobs.cancel(id, caller: gamma) } == .notFound)
         }
         alpha.registers.resume(key)
-        await orders.waitForJobs()
-        let job = try await orders.job(request.id, caller: alpha.caller)
+        await jobs.waitForJobs()
+        let job = try await jobs.job(request.id, caller: alpha.caller)
         #expect(job.step == .cancelled && job.position == 1_000)
         await #expect(throws: RequestFailure.rejected(.denied(.otherOCN))) {
-            try await orders.submit(order, alpha.request)
+            try await jobs.submit(order, alpha.request)
         }
     }
 

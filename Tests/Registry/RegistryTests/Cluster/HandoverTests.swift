@@ -7,7 +7,7 @@ import Testing
 import Wire
 
 @Suite("Sealed values that move, fork or are erased")
-struct HandoverTests {
+struct ResealerTests {
     private let cluster: SharedCluster
     private let customer: CustomerID
     private let number: TelephoneNumber = RegistryFixture.number("+12122201000")

@@ -74,7 +74,7 @@ struct RefereeTests {
         #expect(await refusal { try await registry.ocns.put(telnyx, draft, scene.alpha) } == .denied(.otherOCN))
         let row = InventoryRow(line: 1, number: scene.free, ocn: verizon, entry: InventoryEntry(isPorted: true))
         #expect(
-            try await registry.orders.migrate([row], from: nil, isDryRun: false, scene.alpha).problems.count
+            try await registry.jobs.migrate([row], from: nil, isDryRun: false, scene.alpha).problems.count
                 == 1
         )
         #expect(try scene.record == before)

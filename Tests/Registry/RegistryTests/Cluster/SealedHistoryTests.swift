@@ -33,9 +33,9 @@ struct SealedHistoryTests {
                 : try await fixture.registry.numbers.update(other, changes: changes, request)
         }
         let tags = try NumberChanges(["tags": PrivateRecords.word.lowercased()])
-        let order = Order(operation: .update, selection: .holdings(HoldingsQuery(limit: 10)), changes: tags)
-        _ = try await fixture.registry.orders.submit(order, RegistryFixture.request("job", author))
-        await fixture.registry.orders.waitForJobs()
+        let order = JobSpec(operation: .update, selection: .holdings(HoldingsQuery(limit: 10)), changes: tags)
+        _ = try await fixture.registry.jobs.submit(order, RegistryFixture.request("job", author))
+        await fixture.registry.jobs.waitForJobs()
         fixture.registers.followMemberships()
         var file = NodeFile()
         file.publicKey = String(repeating: "a", count: 64)

@@ -23,10 +23,10 @@ struct SealedJobTests {
         _ = try await own.numbers.allocate(number, to: nil, changes: NumberChanges(["tags": "marker"]), first)
     }
 
-    private func update(_ fields: [String: String], tag: String? = nil) throws -> Order {
+    private func update(_ fields: [String: String], tag: String? = nil) throws -> JobSpec {
         var query = HoldingsQuery(limit: 10)
         query.tag = tag
-        return Order(operation: .update, selection: .holdings(query), changes: try NumberChanges(fields))
+        return JobSpec(operation: .update, selection: .holdings(query), changes: try NumberChanges(fields))
     }
 
     private func isStored(_ text: String) -> Bool {
@@ -39,13 +39,13 @@ struct SealedJobTests {
 
     private func isErased() throws -> Bool { try storedJob().value.last?.content == Array("order-job erased\n".utf8) }
 
-    private func run(_ order: Order, at node: Registry, _ other: RegistryRequest? = nil) async throws {
-        _ = try await node.orders.submit(order, other ?? request)
-        await node.orders.waitForJobs()
+    private func run(_ order: JobSpec, at node: Registry, _ other: RegistryRequest? = nil) async throws {
+        _ = try await node.jobs.submit(order, other ?? request)
+        await node.jobs.waitForJobs()
     }
 
     /// Leaves a job as if its node had stopped an hour ago, before it saved any progress.
-    private func interrupt(_ order: Order) async throws {
+    private func interrupt(_ order: JobSpec) async throws {
         try await run(order, at: own)
         let (key, versions) = try storedJob()
         registers.fork(key, to: [versions[0]])
@@ -57,31 +57,31 @@ struct SealedJobTests {
         let order = try isFilter ? update(["cnam": "LOBBY"], tag: "marker") : update(["notes": "marker"])
         await #expect(throws: RequestFailure.rejected(.sealed(company: "alpha"))) { try await run(order, at: rival) }
         try await run(order, at: own)
-        #expect(try await own.orders.submit(order, request).counts.done == 1)
+        #expect(try await own.jobs.submit(order, request).counts.done == 1)
         #expect(!isStored("marker"))
         #expect(
-            await refusal { try await rival.orders.job(request.id, caller: request.caller) }
+            await refusal { try await rival.jobs.job(request.id, caller: request.caller) }
                 == .sealed(company: "alpha")
         )
-        let listed = try await own.orders.list(after: nil, limit: 9, caller: request.caller).items
+        let listed = try await own.jobs.list(after: nil, limit: 9, caller: request.caller).items
         #expect(listed.map(\.done) == [1])
-        #expect(try await rival.orders.list(after: nil, limit: 9, caller: request.caller).items == listed)
+        #expect(try await rival.jobs.list(after: nil, limit: 9, caller: request.caller).items == listed)
     }
 
     @Test("A job without private text runs at another company's node")
     func plain() async throws {
         try await run(update(["cnam": "LOBBY"]), at: rival)
-        #expect(try await rival.orders.job(request.id, caller: request.caller).counts.done == 1)
+        #expect(try await rival.jobs.job(request.id, caller: request.caller).counts.done == 1)
     }
 
     @Test("Only a node with the company's key takes a job over", arguments: ["notes", "cnam"])
     func takeover(field: String) async throws {
         try await interrupt(update([field: "LOBBY"]))
-        let pass = await rival.orders.scheduler.runOnce(rival.orders.jobs)
+        let pass = await rival.jobs.scheduler.runOnce(rival.jobs.progress)
         #expect(pass.started == 0 && pass.isComplete)
         let replacement = await cluster.node(9, with: own.records.keyring.keys)
-        await replacement.orders.resumeJobs()
-        let job = try await own.orders.job(request.id, caller: request.caller)
+        await replacement.jobs.resumeJobs()
+        let job = try await own.jobs.job(request.id, caller: request.caller)
         #expect(job.step == .done && job.node == 9 && job.counts.done == 1)
     }
 
@@ -89,15 +89,15 @@ struct SealedJobTests {
     func adoption() async throws {
         try await cluster.setKeys([], of: cluster.alpha)
         registers.pause(RegisterKeys.key(number))
-        _ = try await rival.orders.submit(update(["notes": "Lobby"]), request)
+        _ = try await rival.jobs.submit(update(["notes": "Lobby"]), request)
         await registers.arrival(RegisterKeys.key(number))
         try await cluster.setKeys(own.records.keyring.keys, of: cluster.alpha)
         registers.resume(RegisterKeys.key(number))
-        await rival.orders.waitForJobs()
+        await rival.jobs.waitForJobs()
         cluster.fixture.clock.advance(seconds: 601)
-        #expect(await rival.orders.scheduler.runOnce(rival.orders.jobs).started == 0)
-        await own.orders.resumeJobs()
-        let job = try await own.orders.job(request.id, caller: request.caller)
+        #expect(await rival.jobs.scheduler.runOnce(rival.jobs.progress).started == 0)
+        await own.jobs.resumeJobs()
+        let job = try await own.jobs.job(request.id, caller: request.caller)
         #expect(job.step == .done && job.node == 1 && job.counts.done == 1)
     }
 

@@ -204,13 +204,13 @@ struct SealedValueTests {
             )
             await node.start()
             let records = try await PrivateRecords(at: node, of: fixture)
-            var order = Order(
+            var order = JobSpec(
                 operation: .suspend,
                 selection: .range(first: RegistryFixture.number("+12122200051"), count: 1)
             )
             order.isDryRun = true
-            _ = try await node.orders.submit(order, RegistryFixture.request("job", fixture.verizonCaller))
-            await node.orders.waitForJobs()
+            _ = try await node.jobs.submit(order, RegistryFixture.request("job", fixture.verizonCaller))
+            await node.jobs.waitForJobs()
             let store = fixture.registers.store
             // These two have random nonces even without a company key.
             let random: Set<RegisterKey> = [records.hook, records.identityProvider]

@@ -118,7 +118,7 @@ struct LateHoldTests {
         (draft.name, draft.role, draft.ocn, draft.isDisabled) = ("Ann", .carrier, RegistryFixture.verizon, true)
         _ = try await registry.accounts.make(mail, draft, administrator)
         let ann = world.request(Caller(role: .carrier, ocn: RegistryFixture.verizon, actor: mail.text))
-        _ = try await registry.orders.place(Order(operation: .allocate, selection: .numbers(numbers)), ann)
+        _ = try await registry.jobs.place(JobSpec(operation: .allocate, selection: .numbers(numbers)), ann)
         fixture.registers.beforeNextWrite(prefix: RegisterKeys.prefix(.number)) { await hold(numbers) }
         #expect(await refusal { try await registry.erasures.erase(account: mail, administrator) } == .locked(.holds))
         #expect(erasedCount(numbers.map { RegisterKeys.key($0) } + [RegisterKeys.key(mail)]) == 0)

@@ -21,8 +21,8 @@ struct AvailableTests {
             TelephoneNumber(value: $0)
         }
         let free = [7, 500, 998].map { all[$0] }
-        let order = Order(operation: .allocate, selection: .numbers(all.filter { !free.contains($0) }))
-        _ = try await fixture.registry.orders.place(order, RegistryFixture.request("o", fixture.verizonCaller))
+        let order = JobSpec(operation: .allocate, selection: .numbers(all.filter { !free.contains($0) }))
+        _ = try await fixture.registry.jobs.place(order, RegistryFixture.request("o", fixture.verizonCaller))
         let page = try await find(fixture, AvailableQuery(place: .block(block), limit: 100), caller: nil)
         #expect(page.items == free)
         #expect(page.next == nil)
@@ -192,8 +192,8 @@ struct AvailableTests {
         let fixture = try await RegistryFixture(limits: limits)
         let block = RegistryFixture.block("1212220-0")
         let taken = (0..<200).compactMap { block.numbers.lowerBound.advanced(by: $0) }
-        let order = Order(operation: .allocate, selection: .numbers(taken))
-        _ = try await fixture.registry.orders.place(order, RegistryFixture.request("o", fixture.verizonCaller))
+        let order = JobSpec(operation: .allocate, selection: .numbers(taken))
+        _ = try await fixture.registry.jobs.place(order, RegistryFixture.request("o", fixture.verizonCaller))
         var query = AvailableQuery(place: .block(block), limit: 1)
         var rounds = 0
         var found: [TelephoneNumber] = []

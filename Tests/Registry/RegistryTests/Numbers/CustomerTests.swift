@@ -26,12 +26,12 @@ struct CustomerTests {
 
     /// Allocates numbers for the customer that the changes refer to.
     private func numbers(_ count: Int, of customer: String, from first: String) async throws -> [TelephoneNumber] {
-        let order = Order(
+        let order = JobSpec(
             operation: .allocate,
             selection: .range(first: RegistryFixture.number(first), count: count),
             changes: try NumberChanges(["customer": customer])
         )
-        let report = try await registry.orders.place(order, request("numbers-\(first)"))
+        let report = try await registry.jobs.place(order, request("numbers-\(first)"))
         #expect(report.results.allSatisfy { $0.isDone })
         return report.results.map(\.number)
     }
@@ -124,7 +124,7 @@ struct CustomerTests {
                 changes: try NumberChanges(["customer": text])
             )
         }
-        let report = try await registry.orders.importNumbers(rows, request("import"))
+        let report = try await registry.jobs.importNumbers(rows, request("import"))
         #expect(report.problems.map(\.line) == [4])
         #expect(try await list(fixture.verizonCaller, "A-1077").count == 3)
     }

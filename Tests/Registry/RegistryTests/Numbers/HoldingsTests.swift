@@ -139,11 +139,11 @@ struct HoldingsTests {
         limits.examinedRows = 64
         limits.examinedRecords = 5
         let fixture = try await RegistryFixture(limits: limits)
-        let order = Order(
+        let order = JobSpec(
             operation: .allocate,
             selection: .range(first: RegistryFixture.number("+12122200000"), count: 300)
         )
-        _ = try await fixture.registry.orders.place(order, RegistryFixture.request("o", fixture.verizonCaller))
+        _ = try await fixture.registry.jobs.place(order, RegistryFixture.request("o", fixture.verizonCaller))
         let last = RegistryFixture.number("+12122200299")
         _ = try await fixture.registry.numbers.update(
             last,

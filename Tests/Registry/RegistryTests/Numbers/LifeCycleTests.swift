@@ -176,7 +176,7 @@ struct LifeCycleTests {
             RegistryFixture.request("d", caller)
         )
         let row = NumberImportRow(line: 2, number: Self.number, ocn: nil, changes: unknown)
-        let report = try await registry.orders.importNumbers([row], RegistryFixture.request("e", caller))
+        let report = try await registry.jobs.importNumbers([row], RegistryFixture.request("e", caller))
         #expect(report.problems.map(\.line) == [2])
     }
 }

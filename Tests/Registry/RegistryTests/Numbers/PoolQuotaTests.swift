@@ -71,11 +71,11 @@ struct PoolQuotaTests {
     @Test("An order uses the remaining quota, and gives the reason for the numbers it cannot allocate")
     func orders() async throws {
         let fixture = try await fixture(7)
-        let range = Order.Selection.range(first: RegistryFixture.number("+12122201000"), count: 10)
+        let range = JobSpec.Selection.range(first: RegistryFixture.number("+12122201000"), count: 10)
         let request = RegistryFixture.request("order", fixture.verizonCaller)
-        let report = try await fixture.registry.orders.place(Order(operation: .allocate, selection: range), request)
+        let report = try await fixture.registry.jobs.place(JobSpec(operation: .allocate, selection: range), request)
         #expect(report.results.count { $0.isDone } == 7)
-        let again = try await fixture.registry.orders.place(Order(operation: .allocate, selection: range), request)
+        let again = try await fixture.registry.jobs.place(JobSpec(operation: .allocate, selection: range), request)
         #expect(again.results.count { $0.isDone } == 7, "a repeated order")
     }
 }

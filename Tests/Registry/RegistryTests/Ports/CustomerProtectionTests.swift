@@ -20,7 +20,7 @@ struct CustomerProtectionTests {
         try await ports.overview(of: world.acme, caller: user)
     }
 
-    private func stop(_ portID: String?) async throws -> [OrderReport.Result] {
+    private func stop(_ portID: String?) async throws -> [JobReport.Result] {
         try await ports.stopPorts(of: world.acme, portID: portID, world.request(user))
     }
 

@@ -63,8 +63,8 @@ struct BusyNodeTests {
                 world.request(fixture.telnyxCaller)
             )
         }
-        let order = Order(operation: .allocate, selection: .numbers(wanted), isAllOrNothing: true)
-        #expect(try await fixture.registry.orders.place(order, world.request(fixture.verizonCaller)).state == .undone)
+        let order = JobSpec(operation: .allocate, selection: .numbers(wanted), isAllOrNothing: true)
+        #expect(try await fixture.registry.jobs.place(order, world.request(fixture.verizonCaller)).state == .undone)
         #expect(try await world.record(wanted[0]) == nil)
     }
 
@@ -102,13 +102,13 @@ struct BusyNodeTests {
     func ordersTogether(isConsecutive: Bool, isAllOrNothing: Bool) async throws {
         var query = AvailableQuery(place: .areaCode(212), limit: 3)
         query.isConsecutive = isConsecutive
-        let order = Order(operation: .allocate, selection: .matching(query, count: 3), isAllOrNothing: isAllOrNothing)
+        let order = JobSpec(operation: .allocate, selection: .matching(query, count: 3), isAllOrNothing: isAllOrNothing)
         // Counting round trips makes every order pick before any of them writes.
         _ = try await fixture.roundTrips {
-            try await withThrowingTaskGroup(of: OrderReport.self) { group in
+            try await withThrowingTaskGroup(of: JobReport.self) { group in
                 for _ in 0..<8 {
                     group.addTask {
-                        try await fixture.registry.orders.place(order, world.request(fixture.verizonCaller))
+                        try await fixture.registry.jobs.place(order, world.request(fixture.verizonCaller))
                     }
                 }
                 for try await report in group { #expect(report.results.count(where: \.isDone) == 3) }
@@ -122,15 +122,15 @@ struct BusyNodeTests {
         lagging.registers.fallBehind()
         for (node, count) in [(fixture.registry, 30), (lagging.registry, 3)] {
             let query = AvailableQuery(place: .areaCode(212), limit: count)
-            let order = Order(operation: .allocate, selection: .matching(query, count: count))
-            let report = try await node.orders.place(order, world.request(fixture.verizonCaller))
+            let order = JobSpec(operation: .allocate, selection: .matching(query, count: count))
+            let report = try await node.jobs.place(order, world.request(fixture.verizonCaller))
             #expect(report.results.count(where: \.isDone) == count)
         }
     }
 
     @Test("An order's plan never outgrows its record", arguments: [(1, 30_000), (10_000, 20_000)] as [(UInt64, Int)])
     func planSize(gap: UInt64, fitting: Int) {
-        var plan = OrderPlan(digest: 0, numbers: [])
+        var plan = JobPlan(digest: 0, numbers: [])
         let numbers = (0..<10_000 as Range<UInt64>).compactMap { TelephoneNumber(value: 12_122_000_000 + $0 * gap) }
         for _ in 0..<3 { plan.add(numbers) }
         #expect(plan.numbers.count == fitting)

@@ -54,12 +54,12 @@ struct MajorityTests {
             #expect(!entry.isReplay)
             #expect(entry.record.ocn == ocn && entry.record.originalOCN == ocn)
         }
-        let order = Order(
+        let order = JobSpec(
             operation: .allocate,
             selection: .numbers([RegistryFixture.number("+16462200002")]),
             ocn: Self.newcomer
         )
-        let report = try await third.registry.orders.place(order, RegistryFixture.request("many", administrator))
+        let report = try await third.registry.jobs.place(order, RegistryFixture.request("many", administrator))
         guard case .done? = report.results.first?.outcome else {
             Issue.record("\(report.results)")
             return

@@ -18,9 +18,9 @@ struct OutdatedChangeTests {
 
     /// Holds a batch's change of the number back until `meanwhile` has run.
     private func delaying(
-        _ batch: @escaping @Sendable () async throws -> [OrderReport.Result],
+        _ batch: @escaping @Sendable () async throws -> [JobReport.Result],
         meanwhile: () async throws -> Void
-    ) async throws -> OrderReport.Outcome? {
+    ) async throws -> JobReport.Outcome? {
         let key = RegisterKeys.key(number)
         fixture.registers.pause(key)
         let results = Task { try await batch() }
@@ -51,13 +51,13 @@ struct OutdatedChangeTests {
 
     @Test("A retry doesn't apply again after the number has forgotten its first attempt")
     func forgottenRetry() async throws {
-        var order = Order(operation: .update, selection: .numbers([number]))
+        var order = JobSpec(operation: .update, selection: .numbers([number]))
         order.changes = try NumberChanges(["cnam": "FIRST"])
-        let (orders, request) = (fixture.registry.orders, world.request(fixture.verizonCaller))
-        _ = try await orders.place(order, request)
+        let (jobs, request) = (fixture.registry.jobs, world.request(fixture.verizonCaller))
+        _ = try await jobs.place(order, request)
         fixture.clock.advance(seconds: 590)
         let outcome = try await delaying { [order] in
-            try await orders.place(order, request).results
+            try await jobs.place(order, request).results
         } meanwhile: {
             fixture.clock.advance(seconds: 60)
             for count in 1...RequestRing.capacity {

@@ -60,17 +60,17 @@ struct RoundTripScenes: Sendable {
     // MARK: - Numbers
 
     private func place(
-        _ operation: Order.Operation,
+        _ operation: JobSpec.Operation,
         _ fields: [String: String] = [:],
         on chosen: [TelephoneNumber]? = nil
     ) async throws -> Int {
-        let order = Order(
+        let order = JobSpec(
             operation: operation,
             selection: .numbers(chosen ?? numbers),
             changes: try NumberChanges(fields)
         )
         return try await fixture.roundTrips {
-            let results = try await registry.orders.place(order, verizon).results
+            let results = try await registry.jobs.place(order, verizon).results
             #expect(results.filter(\.isDone).count == size)
         }
     }
@@ -255,7 +255,7 @@ struct RoundTripScenes: Sendable {
             row.customer = ListedCustomer(name: "Customer \(line % 200)", reference: "A\(line % 200)")
             return row
         }
-        return try await importing(count ?? size) { try await registry.orders.importNumbers(rows, verizon) }
+        return try await importing(count ?? size) { try await registry.jobs.importNumbers(rows, verizon) }
     }
 
     private func importing(_ count: Int, _ request: @Sendable () async throws -> ImportReport) async throws -> Int {
@@ -285,7 +285,7 @@ struct RoundTripScenes: Sendable {
                 changes: try NumberChanges(["customer": "\(id)"])
             )
         }
-        return try await importing(0) { try await registry.orders.importNumbers(rows, verizon) }
+        return try await importing(0) { try await registry.jobs.importNumbers(rows, verizon) }
     }
 
     /// The first digits of up to 990 thousands-blocks, after the area code.

@@ -93,11 +93,12 @@ struct SchedulerTests {
 
     @Test("A backlog of several pages is counted up to a limit, and worked off unless the clock is skewed")
     func paging() async throws {
-        let range = Order.Selection.range(first: RegistryFixture.number("+12122201000"), count: 1_200)
+        let range = JobSpec.Selection.range(first: RegistryFixture.number("+12122201000"), count: 1_200)
         for (id, order) in [
-            ("a", Order(operation: .allocate, selection: range)), ("r", Order(operation: .release, selection: range)),
+            ("a", JobSpec(operation: .allocate, selection: range)),
+            ("r", JobSpec(operation: .release, selection: range)),
         ] {
-            _ = try await fixture.registry.orders.place(order, RegistryFixture.request(id, fixture.verizonCaller))
+            _ = try await fixture.registry.jobs.place(order, RegistryFixture.request(id, fixture.verizonCaller))
         }
         let task = fixture.registry.numbers.expiration
         #expect(await scheduler.report(on: task).backlog == 0)

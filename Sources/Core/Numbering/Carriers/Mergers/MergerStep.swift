@@ -130,7 +130,7 @@ package struct MergerStep: Sendable {
     // MARK: - Port orders
 
     /// What a merger does with a port order.
-    package enum OrderFate: Sendable {
+    package enum PortOrderFate: Sendable {
         case stays
         /// The receiving carrier takes the old carrier's place.
         case moves
@@ -140,7 +140,7 @@ package struct MergerStep: Sendable {
         case splits
     }
 
-    package func fate(of order: PortRecord) -> OrderFate {
+    package func fate(of order: PortRecord) -> PortOrderFate {
         guard order.gaining == scope.source || order.losing == scope.source else { return .stays }
         guard order.state.isOpen else {
             // An order that has ported numbers stays as it happened, but one that has failed can still be corrected.
