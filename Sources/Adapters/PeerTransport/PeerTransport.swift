@@ -119,7 +119,7 @@ public final class PeerTransport: Service {
 
     /// Applies the latest membership: connects to new peers, and closes both connections with removed ones.
     ///
-    /// A removed node that is still among `peers` stays connected, but only for the handover of its data.
+    /// A removed node that is still among `peers` stays connected, but only to be drained of its data.
     public func update(_ membership: Membership, peers: [NodeID: PeerAddress]) {
         precondition(peers[configuration.node] == nil, "a node is not its own peer")
         credentials.trust(MemberKeys(membership))
@@ -151,7 +151,7 @@ public final class PeerTransport: Service {
     /// Queues messages for a peer and returns immediately. This method can be called from any thread. Messages may be
     /// dropped, and those in one lane may pass those in the other.
     package func send(_ messages: [PeerMessage], to node: NodeID, in lane: Lane = .urgent) {
-        let messages = directory.membership(without: node) == nil ? messages : messages.filter(\.isHandoverRequest)
+        let messages = directory.membership(without: node) == nil ? messages : messages.filter(\.isDrainingRequest)
         guard !messages.isEmpty else { return }
         guard let link = links.withLock({ $0.links[node] }) else {
             // The peer is not in the current membership. The protocol treats messages to such a peer as lost.

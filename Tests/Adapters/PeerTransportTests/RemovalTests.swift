@@ -31,8 +31,8 @@ struct RemovalTests {
         )
     }
 
-    @Test("During the handover, a removed voter is asked for its data but can't ask for any")
-    func handover() async throws {
+    @Test("While it is drained, a removed voter is asked for its data but can't ask for any")
+    func draining() async throws {
         let cluster = try TestCluster()
         let (member, removed) = try Self.nodes(cluster)
         try await running([member, removed]) {

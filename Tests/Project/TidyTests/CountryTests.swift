@@ -32,7 +32,7 @@ struct CountryTests {
         ),
         (
             "rely on the plan of +1 having no record that could change",
-            ["PutBlock", "PutCountry", "NumberClaim", "Numbers", "Numbers+Majority", "DemoModel"]
+            ["PutBlock", "PutCountry", "NumberClaim", "Numbers", "Numbers+Majority", "DemoDisplay"]
         ),
         ("apply the policy's holidays, which are only for +1", ["Records+Calendar"]),
     ]

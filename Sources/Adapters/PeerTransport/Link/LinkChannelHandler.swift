@@ -63,7 +63,7 @@ final class LinkChannelHandler: ChannelInboundHandler {
         self.limits = limits
     }
 
-    // MARK: - Orders of the driver
+    // MARK: - Commands of the driver
 
     var allocator: ByteBufferAllocator { context?.channel.allocator ?? ByteBufferAllocator() }
 

@@ -147,7 +147,7 @@ final class SessionTable: Sendable {
         peer?.received(messages: messages.count)
         var messages = messages
         if gauges.membership(without: session.node) != nil {
-            messages.removeAll { peer == nil || !$0.isHandoverReply }
+            messages.removeAll { peer == nil || !$0.isDrainingReply }
         }
         receiver.received(messages, from: session.node, store: session.store, in: session.lane)
     }

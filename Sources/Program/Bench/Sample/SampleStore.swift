@@ -53,7 +53,7 @@ struct SampleStore: Sendable {
             for (key, versions) in generator.takeCustomers() { filler.add(key, versions) }
             count += 1
             if count.isMultiple(of: batchSize) {
-                filler.handOver()
+                filler.submit()
                 progress(count)
             }
         }

@@ -151,7 +151,7 @@ public enum BackupRestore {
         let size = Double(max(reader.size, 1))
         try reader.forEach(progress: { progress(Double($0) / size) }) { key, versions, isLast in
             filler.add(key, unsharing?.versions(of: key, versions, isLast: isLast) ?? versions, isLast: isLast)
-            if filler.count >= batchSize { filler.handOver() }
+            if filler.count >= batchSize { filler.submit() }
         }
         for (key, version) in registers { filler.add(key, [version]) }
         // The stores have identical replication logs, so no node has to read its peers' logs from the beginning.

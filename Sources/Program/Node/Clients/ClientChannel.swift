@@ -103,7 +103,7 @@ package struct ClientChannel: ServerChildChannel {
                 try await send(await answer(request, channel), to: connection)
                 if request.headers[.connection] == "close" { break requests }
             case .long:
-                let stream = try connection.requests.value.handOver(channel, logger)
+                let stream = try connection.requests.value.startStreaming(channel, logger)
                 return await streaming.handle(value: stream, logger: logger)
             case .malformed:
                 let headers: HTTPFields = [.connection: "close", .contentLength: "0"]

@@ -16,7 +16,7 @@ final class RequestCollector: ChannelDuplexHandler {
 
     enum Arrival {
         case request(Request)
-        /// The request's body is long or of unknown length, so the task must call `handOver` next.
+        /// The request's body is long or of unknown length, so the task must call `startStreaming` next.
         case long
         case malformed
         /// The client has finished sending, or the server is stopping and has answered every request that had started.
@@ -96,7 +96,7 @@ final class RequestCollector: ChannelDuplexHandler {
     }
 
     /// Hands this request and all later ones on the connection over to Hummingbird.
-    func handOver(
+    func startStreaming(
         _ channel: any Channel,
         _ logger: Logger
     ) throws -> NIOAsyncChannel<HTTPRequestPart, HTTPResponsePart> {

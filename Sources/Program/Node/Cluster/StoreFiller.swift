@@ -28,7 +28,7 @@ package final class StoreFiller {
         writes.append(.roundBound(1 << 20))
     }
 
-    /// The number of writes waiting for `handOver` or `flush`.
+    /// The number of writes waiting for `submit` or `flush`.
     package var count: Int { writes.count }
 
     /// Adds versions of a register in ascending order.
@@ -44,7 +44,7 @@ package final class StoreFiller {
     }
 
     /// Starts writing the current batch while the next one is built.
-    package func handOver() {
+    package func submit() {
         guard !writes.isEmpty else { return }
         waitForDisk()
         writes.append(.settledThrough(position))
@@ -61,7 +61,7 @@ package final class StoreFiller {
 
     /// Waits until everything is on disk.
     package func flush() {
-        handOver()
+        submit()
         waitForDisk()
     }
 

@@ -321,7 +321,7 @@ package final class ReplicaDriver: Sendable {
         if !isHalted { batches.flush(by: sender) }
     }
 
-    /// Runs ten times per second to publish the status, end a handover and check free disk space.
+    /// Runs ten times per second to publish the status, end the draining of a removed node and check free disk space.
     private func look() {
         let status = refreshStatus()
         latestMarks.withLock { $0.note(status) }

@@ -7,7 +7,7 @@ public import Replication
 /// the only reachable copy of an old version. The member therefore keeps asking, but gives nothing in return.
 extension PeerMessage {
     /// Whether a member may send this message to a removed voter.
-    var isHandoverRequest: Bool {
+    var isDrainingRequest: Bool {
         switch self {
         case .heartbeat, .membership, .mergePull, .historyPull: true
         default: false
@@ -15,7 +15,7 @@ extension PeerMessage {
     }
 
     /// Whether a member may accept this message from a removed voter.
-    var isHandoverReply: Bool {
+    var isDrainingReply: Bool {
         switch self {
         case .heartbeat, .membership, .mergePage, .history: true
         default: false
