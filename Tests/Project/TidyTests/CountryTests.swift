@@ -25,7 +25,7 @@ struct CountryTests {
             "have North America's own formats, or a released name or format",
             [
                 "NPACRecord", "InventoryImporter", "BlockRequestRecord", "RequestBlock",
-                "Layouts+Carriers", "Layouts+ReferenceData", "AvailableCursor", "BenchSetup", "SampleRoutes",
+                "Layouts+AreaCodes", "Layouts+BlockRequests", "AvailableCursor", "BenchSetup", "SampleRoutes",
                 "FieldEdit", "RoutingNumber", "CountryBlockList", "ImportRun", "Imports",
                 "Routes+Feed",
             ]

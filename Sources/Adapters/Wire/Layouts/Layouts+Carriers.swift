@@ -1,17 +1,73 @@
 import Numbering
 
-extension CustomerRecord: WireRecord {
-    package static let layout = RecordLayout<Self>(
-        "customer",
-        Self(id: CustomerID(ocn: .blank, bits: 0), name: "", provenance: .blank),
+extension OCNRecord: WireRecord {
+    package static let layout = RecordLayout<Self>("ocn", stored: StoredCarrier.table)
+}
+
+private struct StoredCarrier: StoredForm {
+    var record: OCNRecord
+    var areas: [CarrierRouting.Area]
+    var declinesPorts: Bool
+    var acceptsPorts: Bool
+
+    static let table = FieldTable<Self>(
+        Self(OCNRecord(ocn: .blank, company: "", provenance: .blank)),
         [
-            Field(3, "id", required: \.id, .customerID),
-            Field(4, "name", \.name, .string),
-            Field(5, "reference", optional: \.reference, .string),
-            Field(6, "contact", optional: \.contact, .message(OCNRecord.Contact.table)),
-            Field(7, "is_removed", \.isRemoved, .flag),
+            Field(3, "ocn", required: \.record.ocn, .ocn),
+            Field(4, "company", \.record.company, .string),
+            Field(5, "state", optional: \.record.state, .string),
+            Field(6, "company_type", \.record.companyType, .code),
+            Field(7, "is_inactive", \.record.isActive, ValueCodec.flag.map({ !$0 }, { !$0 })),
+            Field(8, "contacts", repeated: \.record.contacts, .message(OCNRecord.Contact.table)),
+            Field(9, "deactivation", optional: \.record.deactivation, .message(Deactivation.table)),
+            Field(60, "port_attempts", optional: \.record.portAttempts, .message(PortAttempts.table)),
+            Field(61, "routing_number", optional: \.record.routing.standard, .telephoneNumber),
+            Field(62, "area_routing", repeated: \.areas, StoredAreaRouting.type),
+            Field(90, "pool_use", optional: \.record.poolUse, .message(PoolUse.table)),
+            Field(91, "mergers", repeated: \.record.mergers, .identifier),
+            Field(92, "listed_as", repeated: \.record.listedAs, .string),
+            Field(93, "declines_subscriber_ports", \.declinesPorts, .flag),
+            Field(94, "accepts_subscriber_ports", \.acceptsPorts, .flag),
         ]
     )
+
+    init(_ record: OCNRecord) {
+        self.record = record
+        areas = record.routing.areas
+        (declinesPorts, acceptsPorts) = (record.acceptsSubscriberPorts == false, record.acceptsSubscriberPorts == true)
+    }
+
+    func assembled() -> OCNRecord {
+        var carrier = record
+        carrier.routing = CarrierRouting(standard: record.routing.standard, areas: areas)
+        // 0.6.0 knows only how to decline, and keeps the other field.
+        carrier.acceptsSubscriberPorts = declinesPorts ? false : acceptsPorts ? true : nil
+        return carrier
+    }
+}
+
+private struct StoredAreaRouting {
+    var countryCode: UInt16 = 0
+    var digits = ""
+    var lrn: TelephoneNumber?
+
+    static let type: ValueCodec<CarrierRouting.Area> = ValueCodec.message(table).map(\.area) {
+        Self(countryCode: $0.areaCode.countryCode, digits: $0.areaCode.digits, lrn: $0.routingNumber)
+    }
+
+    private static let table = FieldTable<Self>(
+        Self(),
+        [
+            Field(1, "country_code", \.countryCode, .number),
+            Field(2, "digits", \.digits, .string),
+            Field(3, "routing_number", optional: \.lrn, .telephoneNumber),
+        ]
+    )
+
+    private var area: CarrierRouting.Area? {
+        guard let areaCode = AreaCode(countryCode: countryCode, digits: digits), let lrn else { return nil }
+        return CarrierRouting.Area(areaCode, lrn)
+    }
 }
 
 extension OCNRecord.Contact {
@@ -46,100 +102,4 @@ extension PortAttempts {
             Field(4, "locked_until", optional: \.lockedUntil, .time),
         ]
     )
-}
-
-extension CarrierCertificate: WireRecord {
-    package static let layout = RecordLayout<Self>(
-        "carrier_certificate",
-        Self(ocn: .blank, certificate: NumberCertificate.table.blank, provenance: .blank),
-        [
-            Field(3, "ocn", required: \.ocn, .ocn),
-            Field(4, "certificate", required: \.certificate, .message(NumberCertificate.table)),
-            Field(5, "removed_at", optional: \.removedAt, .time),
-        ]
-    )
-}
-
-extension NumberCertificate {
-    static let table = FieldTable<Self>(
-        Self(pemChain: "", fingerprint: [], serialNumber: "", notBefore: .epoch, notAfter: .epoch),
-        [
-            Field(1, "pem_chain", \.pemChain, .string),
-            Field(2, "fingerprint", \.fingerprint, .bytes),
-            Field(3, "serial_number", \.serialNumber, .string),
-            Field(4, "not_before", \.notBefore, .time),
-            Field(5, "not_after", \.notAfter, .time),
-        ]
-    )
-}
-
-extension BlockRequestRecord: WireRecord {
-    package static let layout = RecordLayout<Self>(
-        "block_request",
-        Self(id: BlockRequestID(bits: 0), ocn: .blank, areaCode: 0, purpose: "", createdAt: .epoch, provenance: .blank),
-        [
-            Field(3, "id", required: \.id, ValueCodec.string.map({ BlockRequestID($0) }, \.text)),
-            Field(4, "ocn", required: \.ocn, .ocn),
-            Field(5, "area_code", \.areaCode, ValueCodec<UInt16>.number.map({ $0 <= 999 ? $0 : nil }, \.self)),
-            Field(6, "place", optional: \.place, .string),
-            Field(7, "is_whole_code", \.isWholeCode, .flag),
-            Field(8, "purpose", \.purpose, .string),
-            Field(9, "state", \.state, .code),
-            Field(10, "block", optional: \.block, ValueCodec.string.map({ BlockPrefix($0) }, \.description)),
-            Field(11, "reason", optional: \.reason, .string),
-            Field(12, "account", optional: \.account, .mailAddress),
-            Field(13, "created_at", \.createdAt, .time),
-            Field(14, "area", optional: \.otherArea, ValueCodec.string.map({ AreaCode($0) }, \.description)),
-        ]
-    )
-
-    /// The area code, unless `areaCode` can hold it.
-    private var otherArea: AreaCode? {
-        get { area.nanp == nil ? area : nil }
-        set { area = newValue ?? area }
-    }
-}
-
-extension HookRecord: WireRecord {
-    package static let layout = RecordLayout<Self>(
-        "hook",
-        Self(
-            id: "",
-            ocn: nil,
-            url: "",
-            subscriptions: [],
-            secret: [],
-            createdAt: .epoch,
-            madeBy: "",
-            provenance: .blank
-        ),
-        [
-            Field(3, "id", required: \.id, .nonEmptyString),
-            Field(4, "ocn", optional: \.ocn, .ocn),
-            Field(5, "url", \.url, .string),
-            Field(6, "subscriptions", repeated: \.subscriptions, .message(subscription)),
-            Field(7, "state", \.state, .code),
-            Field(8, "secret", \.secret, .bytes),
-            Field(9, "former_secret", optional: \.formerSealed, .bytes),
-            Field(10, "former_secret_until", \.formerUntil, .time),
-            Field(11, "created_at", \.createdAt, .time),
-            Field(12, "made_by", \.madeBy, .string),
-            Field(13, "company", unlessEmpty: \.company, .string),
-        ]
-    )
-
-    private static let subscription = FieldTable<Subscription>(
-        Subscription(.allocate, since: .epoch),
-        [Field(1, "kind", \.kind, .code), Field(2, "since", \.since, .time)]
-    )
-
-    private var formerSealed: [UInt8]? {
-        get { formerSecret?.sealed }
-        set { formerSecret = newValue.map { FormerSecret(sealed: $0, until: formerUntil) } }
-    }
-
-    private var formerUntil: Timestamp {
-        get { formerSecret?.until ?? .epoch }
-        set { formerSecret?.until = newValue }
-    }
 }

@@ -34,23 +34,17 @@ package struct PutOCN: Sendable {
             if mustExist, current == nil {
                 throw .notFound
             }
-            var record = OCNRecord(
-                ocn: ocn,
-                company: draft.company ?? current?.company ?? "",
-                state: draft.state ?? current?.state,
-                companyType: draft.companyType ?? current?.companyType ?? .unknown,
-                isActive: draft.isActive ?? current?.isActive ?? true,
-                contacts: draft.contacts ?? current?.contacts ?? [],
-                routing: draft.routing(after: current?.routing ?? .none),
-                deactivation: current?.deactivation,
-                portAttempts: current?.portAttempts,
-                poolUse: current?.poolUse,
-                provenance: context.provenance(of: operation, after: current?.provenance),
-                requests: current?.requests ?? RequestRing()
-            )
-            record.acceptsSubscriberPorts = draft.acceptsSubscriberPorts ?? current?.acceptsSubscriberPorts
-            record.mergers = current?.mergers ?? []
-            record.listedAs = draft.listedAs ?? current?.listedAs ?? []
+            let provenance: Provenance = context.provenance(of: operation, after: current?.provenance)
+            var record: OCNRecord = current ?? OCNRecord(ocn: ocn, company: "", provenance: provenance)
+            record.provenance = provenance
+            record.company = draft.company ?? record.company
+            record.state = draft.state ?? record.state
+            record.companyType = draft.companyType ?? record.companyType
+            record.isActive = draft.isActive ?? record.isActive
+            record.contacts = draft.contacts ?? record.contacts
+            record.routing = draft.routing(after: record.routing)
+            record.acceptsSubscriberPorts = draft.acceptsSubscriberPorts ?? record.acceptsSubscriberPorts
+            record.listedAs = draft.listedAs ?? record.listedAs
             try refuse(Self.refusal(of: record) ?? context.mismatch(with: version, of: current?.provenance))
             if record.isActive {
                 record.deactivation = nil

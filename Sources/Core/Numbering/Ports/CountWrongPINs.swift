@@ -35,12 +35,3 @@ extension OCNRecord {
         return attempts
     }
 }
-
-extension PortAttempts {
-    mutating func fail(_ count: UInt32, at time: Timestamp) {
-        failures += count
-        if failures >= Self.limit {
-            self = PortAttempts(since: time, lockedUntil: time.adding(milliseconds: Self.period))
-        }
-    }
-}

@@ -46,7 +46,7 @@ extension ColumnJudge {
 
     func endDate(_ column: Column) -> ColumnDoubt? {
         let (cells, heading) = (column.live, column.heading)
-        guard !fields.contains(DisconnectColumn.target), !(use == .blocks && hasStatus) else { return nil }
+        guard !fields.contains(DisconnectDateColumn.target), !(use == .blocks && hasStatus) else { return nil }
         let days = cells.days.joined()
         let isPast = { (day: Timestamp) in mapping.now.map { day <= $0 } ?? true }
         let isDisconnection = heading.isAbout(.disconnection) && !heading.names(.attribute)
@@ -62,7 +62,7 @@ extension ColumnJudge {
             guard !hasStatus, !isOrdinary, days.contains(where: isPast), cells.hasOpenDates || !days.allSatisfy(isPast)
             else { return nil }
         }
-        return doubt(column, "may say when service ended", remedy: remedy(mappingTo: DisconnectColumn.target))
+        return doubt(column, "may say when service ended", remedy: remedy(mappingTo: DisconnectDateColumn.target))
     }
 
     /// Whether a column of few values says that some rows are not in service.

@@ -41,7 +41,9 @@ struct ColumnJudge: Sendable {
         guard mapping.plan.has(.fixedNotation) else {
             return "name the column in the plan's layout, or map it to ignore"
         }
-        if field == DisconnectColumn.target { return "remove the rows that have ended, and map the column to ignore" }
+        if field == DisconnectDateColumn.target {
+            return "remove the rows that have ended, and map the column to ignore"
+        }
         return "map the column to \(field == StatusColumn.ownName ? "status" : field), or to ignore"
     }
 

@@ -5,7 +5,7 @@ import Numbering
 enum OwnHeadings {
     private static let names: Set<String> = Set(
         NumberField.allCases.map { $0.name.lowercased() } + CustomerColumns.Column.allCases.map(\.rawValue)
-            + [DisconnectColumn.target, "reason", "ported"]
+            + [DisconnectDateColumn.target, "reason", "ported"]
     )
 
     static func has(_ heading: String) -> Bool { names.contains(heading) || heading.hasPrefix(CustomField.keyPrefix) }

@@ -106,18 +106,18 @@ public struct InventoryList: MappableList {
     private let isNPAC: Bool
     private let versionID: Int?
     private var times = InventoryTime()
-    private var disconnect: DisconnectColumn?
+    private var disconnect: DisconnectDateColumn?
     public var survey: ColumnSurvey?
 
     public static let targets =
         NumberColumns.targets + ["ocn", StatusColumn.ownName] + Column.allCases.map(\.rawValue) + ["reference"]
-        + otherFields.map(\.name) + [DisconnectColumn.target]
+        + otherFields.map(\.name) + [DisconnectDateColumn.target]
 
     private let mapping: ColumnMapping
 
     public var targets: [Int: String] {
         let named = [
-            (ocn, "ocn"), (status.place, StatusColumn.ownName), (disconnect?.place, DisconnectColumn.target),
+            (ocn, "ocn"), (status.place, StatusColumn.ownName), (disconnect?.place, DisconnectDateColumn.target),
         ]
         var targets = numbers.targets.merging(custom.targets) { $1 }
         for (place, name) in named { if let place { targets[place] = name } }
@@ -153,7 +153,7 @@ public struct InventoryList: MappableList {
             Set(columns.keys) == [.since, .portingType, .downloadReason] && status.place == nil
             && fields.map(\.field) == [.routingNumber]
         versionID = isNPAC ? places.takeFirst(["versionid"]) : nil
-        disconnect = try DisconnectColumn(&places)
+        disconnect = try DisconnectDateColumn(&places)
         self.places = places
         guard !isNPAC else { return }
         survey = ColumnSurvey(.migration, places, mapping, numbers: numbers, targets: targets) {

@@ -44,8 +44,8 @@ public struct NumberList: MappableList {
     private let status: StatusColumn
     private let custom: CustomColumns
     private let customer: CustomerColumns
-    private var disconnect: DisconnectColumn?
-    private var endDates: [DisconnectColumn] = []
+    private var disconnect: DisconnectDateColumn?
+    private var endDates: [DisconnectDateColumn] = []
     /// Whether a blank status says nothing about the number, as opposed to being one that the user has to map.
     private var allowsBlankStatus: Bool
     public var survey: ColumnSurvey?
@@ -59,12 +59,12 @@ public struct NumberList: MappableList {
         + NumberField.allCases.filter {
             $0 == .ocn || $0 == .state || ($0.editors != .registry && $0.access != .secret)
         }
-        .map(\.name) + [DisconnectColumn.target]
+        .map(\.name) + [DisconnectDateColumn.target]
 
     public var targets: [Int: String] {
         var targets: [Int: String] = numbers.targets
         for (place, field) in zip(columns, fields) where field != .number { targets[place] = field.name }
-        if let disconnect { targets[disconnect.place] = DisconnectColumn.target }
+        if let disconnect { targets[disconnect.place] = DisconnectDateColumn.target }
         return targets.merging(custom.targets) { $1 }.merging(customer.targets) { $1 }
     }
 
@@ -83,7 +83,7 @@ public struct NumberList: MappableList {
             mapping: mapping
         )
         allowsBlankStatus = status.allowsEmpty(places)
-        disconnect = try DisconnectColumn(&places)
+        disconnect = try DisconnectDateColumn(&places)
         if let place = status.place { found.append((.state, place)) }
         var secrets: [String] = []
         for field in NumberField.allCases where field != .number && field != .state {
@@ -97,7 +97,7 @@ public struct NumberList: MappableList {
         secretColumns = secrets
         self.places = places
         if status.place != nil, disconnect == nil {
-            endDates = DisconnectColumn.candidates(in: places)
+            endDates = DisconnectDateColumn.candidates(in: places)
         }
         survey = ColumnSurvey(.numberImport, places, mapping, numbers: numbers, targets: targets) {
             [status, disconnect, places] in

@@ -1,4 +1,5 @@
 import Numbering
+import Paxos
 import Replication
 import Wire
 

@@ -36,12 +36,12 @@ package struct ReleaseNumber: Sendable {
             // The customer could not reserve the number again.
             if current.state == .reserved, context.caller.role == .customer { throw .state(.reserved) }
             return move.to == .aging
-                ? resting(current)
+                ? aging(current)
                 : current.emptied(id: current.id, gusi: gusi, state: move.to, ocn: nil, at: current.createdAt)
         }
     }
 
-    private func resting(_ current: NumberRecord) -> NumberRecord {
+    private func aging(_ current: NumberRecord) -> NumberRecord {
         var record = current
         let time = context.provenance(of: .releaseNumber, after: current.provenance).time
         record.stateUntil = time.adding(days: agingPolicy.days(for: current.businessClass))

@@ -4,7 +4,7 @@ import Numbering
 /// The column that says when each row's service ended.
 ///
 /// A date in it can release a number, so it is read only if it is mapped or has exactly our own heading.
-struct DisconnectColumn: Sendable {
+struct DisconnectDateColumn: Sendable {
     static let target: String = "disconnect_date"
 
     let place: Int
@@ -21,14 +21,14 @@ struct DisconnectColumn: Sendable {
 
     /// Returns the unmapped columns that are headed like this one. They can't release a number, but they can show that a
     /// disconnected row is too early, or is about an earlier line.
-    static func candidates(in places: ColumnPlaces) -> [DisconnectColumn] {
+    static func candidates(in places: ColumnPlaces) -> [DisconnectDateColumn] {
         places.unmapped.filter { place in
             let heading = ColumnHeading(places.name(place))
             return
                 (heading.isAbout(.disconnection)
                 || ["enddate", "termdate", "serviceend", "serviceenddate"].contains(heading.name))
                 && !heading.names(.otherDeadline)
-        }.map(DisconnectColumn.init(at:))
+        }.map(DisconnectDateColumn.init(at:))
     }
 
     /// Returns `nil` if the cell is no date. Of two readings, the later counts, so that no line is cut early.
