@@ -32,10 +32,10 @@ extension Deactivations {
 }
 
 extension Jobs {
-    package func resumeJobs() async { await scheduler.runOnce(jobs) }
+    package func resumeJobs() async { await scheduler.runOnce(progress) }
 
     /// Waits until the jobs that this node is running have ended or stopped. Unlike `resumeJobs`, it starts none.
-    package func waitForJobs() async { await scheduler.finishSteps(of: jobs) }
+    package func waitForJobs() async { await scheduler.finishSteps(of: progress) }
 }
 
 extension Erasures {

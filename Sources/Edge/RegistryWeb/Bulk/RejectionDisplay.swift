@@ -30,7 +30,7 @@ enum RejectionDisplay {
     private static func detail(_ failure: ImportReport.RowFailure, _ site: Site) -> String? {
         switch failure.reason {
         case .malformed, .unknown, .unavailable: nil
-        case .duplicate, .contested: failure.display.detail
+        case .duplicate, .contested: failure.model.detail
         case .contradicts(let other): "Line \(other) has the same number with another customer, status or route."
         case .rejected(.field(let error)):
             label(error) + (error.value.isEmpty ? "" : " “\(error.value)”") + " \(error.rule)."

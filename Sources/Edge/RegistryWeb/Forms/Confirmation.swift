@@ -86,7 +86,7 @@ enum Confirmation {
             return [warning] + LossWords(request: request).lines(preview.entries)
         }
         let impact = preview.routes.impact
-        return await request.site.handlers.warnings(beyondLossesOf: preview).map { request.site.readable($0) }
+        return await request.site.routes.warnings(beyondLossesOf: preview).map { request.site.readable($0) }
             + impact.sentences(losing: preview.entries.lossCounts.map(\.field))
             + LossWords(request: request).lines(preview.entries)
     }
