@@ -25,7 +25,7 @@ extension ProblemCode {
         case .unauthorised:
             "The request has no valid API key or session. Log in, or use a key that has not expired or been revoked."
         case .forbidden:
-            "Your role or API key does not allow this action. Ask an administrator for access. If the error names a `company`, use one of that member company's nodes, which alone have its private data."
+            "Your role or API key does not allow this action. Ask an administrator for access. If the error names a `company`, send the request to one of that company's nodes."
         case .notHolder:
             """
             Only the number's holder or, for a port, the responsible party can do this. Check the number and the \
@@ -34,7 +34,7 @@ extension ProblemCode {
         case .wrongCredentials:
             """
             Check the email address or phone number and the password. After five incorrect passwords in a row, login \
-            is temporarily blocked. If companies share the cluster, only the nodes of your present carrier know your password.
+            is temporarily blocked. If several companies share the cluster, log in at one of your own carrier's nodes.
             """
         case .passkeyNeeded: "A password alone is not enough for this role. Log in through a browser with your passkey."
         case .identityProviderNeeded: "Log in through a browser with your company account."
@@ -63,7 +63,7 @@ extension ProblemCode {
         case .blockNotHeld:
             "This action requires a block that a carrier holds. Check the block, or have it granted first."
         case .contaminated:
-            "The block is too contaminated to donate. Release some of its numbers, or choose another block."
+            "Too many of the block's numbers are in use to donate it. Release some, or choose another block."
         case .tooManyChanges:
             """
             The record has had too many recent changes to detect retries safely. Wait, or send If-Match with the \
@@ -77,8 +77,8 @@ extension ProblemCode {
         case .proposalClosed: "The proposal has been decided or has expired. To try again, repeat the original request."
         case .forked:
             """
-            A node voted after it had lost data. The record accepts no changes until a system administrator picks one of \
-            its values.
+            The record has two conflicting values, because a node lost data. It accepts no changes until a system \
+            administrator picks one.
             """
         case .ocnUnknown: "The registry has no carrier with this OCN. Check the OCN, or ask an administrator to add it."
         case .ocnInactive:

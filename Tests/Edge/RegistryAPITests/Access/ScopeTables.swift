@@ -92,7 +92,7 @@ enum ScopeTables {
         case .rejectPort: "Reject a port-out"
         case .disputePort: "Place a port-out in conflict"
         case .cancelPort: "Cancel a port-in"
-        case .restorePort: "Nothing; it only names a step in older histories"
+        case .restorePort: "Nothing. Only histories from before 0.7.0 use this name."
         case .resubmitPort: "Resubmit a port after a rejection or conflict"
         case .listPorts: "List ports, and see port orders and reversals"
         case .changeMembership: "Manage nodes, companies and proposals, check replicas and files, and resolve forks"

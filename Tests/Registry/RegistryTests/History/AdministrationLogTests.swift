@@ -47,6 +47,21 @@ struct AdministrationLogTests {
         #expect(all.count { [.number(number(0)), .number(number(1))].contains($0.subject) } == 3)
     }
 
+    @Test("A carrier's plain staff see that its single sign-on was changed, but not its settings")
+    func signOn() async throws {
+        var provider = IdentityProviderDraft()
+        (provider.issuer, provider.clientID, provider.clientSecret) = ("https://login.example.net", "client", "secret")
+        _ = try await registry.identityProviders.put(RegistryFixture.verizon, provider, request)
+        func values(_ caller: Caller) async throws -> [String] {
+            let subject = LogEntry.Subject.other(.identityProvider, RegistryFixture.verizon.description)
+            return try #require(try await acts(for: caller).first { $0.subject == subject }).change.changes.compactMap(
+                \.new
+            )
+        }
+        #expect(try await values(fixture.administrator).contains("https://login.example.net"))
+        #expect(try await values(fixture.verizonCaller).isEmpty)
+    }
+
     @Test("A carrier sees that an administrator freed its number, and another carrier doesn't")
     func freed() async throws {
         _ = try await registry.numbers.reserve(number(0), for: RegistryFixture.verizon, request)
