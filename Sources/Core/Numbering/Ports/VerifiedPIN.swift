@@ -1,6 +1,6 @@
 /// A PIN submitted with a port order. The numbers that the PIN covers are ported without the losing carrier's approval.
 ///
-/// Source: rules K2 and K3 of `docs/concepts/PORTING.md`, which apply to orders as they do to single ports.
+/// Source: rules K2 and K3 of `docs/reference/PORT-RULES.md`, which apply to orders as they do to single ports.
 package struct VerifiedPIN: Hashable, Sendable {
     /// The PIN hash that the order's numbers share. The hash is cleared once the numbers are bound to the order,
     /// because binding uses up their PINs.

@@ -146,9 +146,9 @@ struct AdministrationPageTests {
     @Test("Another LRN for a part of the company's CO code is news, although the holder stays")
     func reroutedPart() async throws {
         guard home == .us else { return }
-        let code = RegistryFixture.block("212350")
+        let code = RegistryFixture.block(home.block("212350"))
         _ = try await registry.blocks.change(code, .grant(RegistryFixture.verizon), cluster.alpha.request)
-        let part = RegistryFixture.block("212350-4")
+        let part = RegistryFixture.block(home.block("212350-4"))
         var row = BlockImportRow(line: 1, prefix: part, ocn: RegistryFixture.verizon, companyType: nil)
         row.routingNumber = RegistryFixture.number("+12123500000")
         #expect(try await registry.blocks.importRows([row], addsOCNs: false, cluster.gamma.approved).problems.isEmpty)
