@@ -15,6 +15,7 @@ public final class Records: Sendable {
     package let registers: any Registers
     /// The registers without the opening of sealed values, for work that needs the stored bytes or no private value.
     let stored: any Registers
+    let sealedHistory: any SealedHistory
     package let keyring: Keyring
     let roster: Roster
     let newerData: NewerData
@@ -32,7 +33,7 @@ public final class Records: Sendable {
 
     /// Creates the record layer. `clock` supplies the time that the node uses for decisions.
     init(
-        registers: any Registers,
+        registers: any Registers & SealedHistory,
         stored: any Registers,
         guards: [any WriteGuard],
         keyring: Keyring,
@@ -43,7 +44,9 @@ public final class Records: Sendable {
         identifiers: IdentifierSource,
         clock: @escaping @Sendable () -> Timestamp
     ) {
-        (self.registers, self.stored) = (registers, stored)
+        self.registers = registers
+        self.stored = stored
+        sealedHistory = registers
         self.guards = guards
         self.keyring = keyring
         self.forks = forks
@@ -62,6 +65,7 @@ public final class Records: Sendable {
     init(forDryRunsOf records: Records, opensValues: Bool = true) {
         registers = DryRunRegisters(opensValues ? records.registers : records.stored)
         stored = DryRunRegisters(records.stored)
+        sealedHistory = records.sealedHistory
         guards = records.guards
         keyring = records.keyring
         roster = records.roster

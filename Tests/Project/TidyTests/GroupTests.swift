@@ -2,6 +2,8 @@ import Foundation
 import Testing
 
 /// The direction between the groups of `Registry`, as docs/internals/ARCHITECTURE.md draws it.
+///
+/// This reads only the names of types. For `Store`, scripts/test-store-group also finds what other groups add in extensions.
 struct GroupTests {
     /// A group can use the types of the groups before it.
     static let groups = ["Store", "Routes", "Numbers", "Ports", "Carriers", "Access", "Bulk", "History", "Cluster"]
@@ -54,24 +56,6 @@ struct GroupTests {
             #expect(!declared.isEmpty)
             later.formUnion(declared)
         }
-    }
-
-    @Test("The store uses no other group, nor what those add to its own types")
-    func store() throws {
-        #expect(!Self.exceptions.contains { $0.usedBy.contains("Store") })
-        let member = #"\b(?:func|var|let|case) (\w+)"#
-        var foreign: Set<String> = []
-        for group in Self.groups.dropFirst() {
-            foreign.formUnion(try Self.names(#"^    (?:\w+ )*(?:func|var) (\w+)"#, in: group))
-        }
-        // Names can't tell two members apart, so this leaves out those that the store or the modules below it have too.
-        for own in ["Store", "../Core", "../Adapters/Wire"] { foreign.subtract(try Self.names(member, in: own)) }
-        let used = try Self.names(
-            #"(?:\b(?:records|tables|RegistryIndex|command)\.|^ +(?:try )?(?:await )?)(\w+)(?![\w:])"#,
-            in: "Store"
-        )
-        #expect(used.intersection(foreign).isEmpty)
-        #expect(try !Self.names(#"(?<![.\w])([A-Z]\w+)"#, in: "Store").contains("Registry"))
     }
 
     @Test(

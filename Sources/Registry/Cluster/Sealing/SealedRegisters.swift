@@ -6,7 +6,7 @@ import Wire
 
 /// The one place where private values are sealed and opened. Above it, the rules see plain text where this node has the
 /// key, and `SealedText` elsewhere. Below it, consensus, storage and backups see only what is stored.
-final class SealedRegisters: Registers {
+final class SealedRegisters: Registers, SealedHistory {
     private let stored: any Registers
     private let addresses: AddressBook
     private let accounts: AccountMove
@@ -53,6 +53,10 @@ final class SealedRegisters: Registers {
         let outcomes = await stored.propose(sealed, timeout: timeout)
         let contents = written.contents.withLock { $0 }
         return outcomes.enumerated().map { opened(changes[$0].key, $1, written: contents[$0]) }
+    }
+
+    func versions(of key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [(stored: Version, opened: [UInt8])] {
+        await stored.history(accounts.place(of: key), numbers).map { ($0, addresses.opened(key, $0).content) }
     }
 
     private func sealing(_ key: RegisterKey, _ change: Change, at position: Int, _ written: Written) -> Change {

@@ -40,6 +40,11 @@ struct HistoryPart<Record: StoredRecord> {
     }
 }
 
+/// Reads versions as they are stored, which their hashes prove, together with the content that this node can open.
+protocol SealedHistory: Sendable {
+    func versions(of key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [(stored: Version, opened: [UInt8])]
+}
+
 extension Records {
     /// Returns a range of a record's versions, or `nil` if there are no versions after `window.after`.
     func part<Record: StoredRecord>(
@@ -52,8 +57,8 @@ extension Records {
         let numbers = window.after + 1...min(last, window.after + limit)
         // The preceding version is needed to verify the first version in the range and to work out what that version
         // changed.
-        let found = await stored.history(place(of: key), max(1, window.after)...numbers.upperBound)
-        let entries = found.map { (version: $0, record: Record(content: addresses.opened(key, $0).content)) }
+        let found = await sealedHistory.versions(of: key, max(1, window.after)...numbers.upperBound)
+        let entries = found.map { (version: $0.stored, record: Record(content: $0.opened)) }
         return HistoryPart(
             entries: entries.filter { $0.version.number > window.after },
             base: entries.first { $0.version.number == window.after },
