@@ -52,12 +52,15 @@ final class PortOrderExit: Sendable {
     ) async -> [JobReport.Result] {
         var results = results
         let retries = await remove(blockedIn: &results) { await records.run(oneOrMore: $0) }.flatMap { indices, order in
-            indices.map { (index: $0, command: retry(commands[$0], after: order)) }
+            indices.map { (index: $0, order: order) }
         }
         for part in retries.chunks(ofCount: Records.batchSize) {
-            for ((index, command), outcome) in zip(part, await records.outcomes(of: part.map(\.command))) {
-                results[index].outcome = Jobs.outcome(.other(command.answer(outcome)))
+            let orders = Dictionary(part.map { (commands[$0.index].key, $0.order) }) { first, _ in first }
+            let answers = await records.guarding(part.map { commands[$0.index] }) { guarded in
+                let retried = guarded.map { retry($0, after: orders[$0.key]) }
+                return zip(retried, await records.outcomes(of: retried)).map { $0.answer($1) }
             }
+            for (entry, answer) in zip(part, answers) { results[entry.index].outcome = Jobs.outcome(.other(answer)) }
         }
         return results
     }
@@ -139,7 +142,7 @@ final class PortOrderExit: Sendable {
 
     /// Returns the command, set up to run against the port order as it stands after the numbers were removed. The order
     /// is passed in because a dry run does not store it.
-    private func retry(_ command: Command<NumberRecord>, after order: PortRecord) -> Command<NumberRecord> {
+    private func retry(_ command: Command<NumberRecord>, after order: PortRecord?) -> Command<NumberRecord> {
         records.restricted([command])[0].under(order, at: records.now)
     }
 }
