@@ -44,7 +44,7 @@ public enum RegisterKind: String, CaseIterable, Sendable {
 ///     wab12cdef           webhook: its ID
 ///     w-seal              the key that encrypts webhook and identity provider secrets; never backed up
 ///     c9104-7f0c...       certificate of a carrier: its OCN and SHA-256 fingerprint (64 lowercase hex digits)
-///     qp01j9z6k3tq8...    port order: its ID in base 32; other "q" keys hold bulk orders' data, in hexadecimal
+///     qp01j9z6k3tq8...    port order: its ID in base 32; other "q" keys hold jobs' data, in hexadecimal
 ///     qm01j9z6k3tq8...    carrier merger: its ID in base 32
 ///     qv01j9z6k3tq8...    port reversal: its ID in base 32
 ///     f9104-7K4M2XQD      customer of a carrier: its ID

@@ -24,9 +24,9 @@ final class WorkbookParts<Source: ByteSource> {
     func contains(_ name: String) -> Bool { files[name.lowercased()] != nil }
 
     /// Parses a whole part, if the workbook has it.
-    func read(_ name: String, into handler: any XMLDelegate) throws {
+    func read(_ name: String, into delegate: any XMLDelegate) throws {
         guard contains(name) else { return }
-        let part = try open(name, into: handler)
+        let part = try open(name, into: delegate)
         while try part.advance() {}
     }
 
@@ -35,11 +35,11 @@ final class WorkbookParts<Source: ByteSource> {
         try read(name, into: Elements(body))
     }
 
-    func open(_ name: String, into handler: any XMLDelegate) throws -> Part {
+    func open(_ name: String, into delegate: any XMLDelegate) throws -> Part {
         guard let file = files[name.lowercased()] else { throw WorkbookProblem.damaged }
         try budget.checkPart(file.size)
         let unpacker = try Unpacker(source, file: file, in: archive, sizeLimit: .max)
-        return Part(budget: budget, unpacker: unpacker, reader: XMLReader(handler))
+        return Part(budget: budget, unpacker: unpacker, reader: XMLReader(delegate))
     }
 
     /// A part that is parsed piece by piece.

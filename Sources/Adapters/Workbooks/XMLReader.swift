@@ -12,7 +12,7 @@ extension XMLDelegate {
     func text(_ bytes: UnsafeRawBufferPointer) {}
 }
 
-/// The attributes of an element. They are valid only while the handler is processing the start of that element.
+/// The attributes of an element. They are valid only while the delegate is processing the start of that element.
 struct XMLAttributes {
     /// Alternating names and values, followed by `nil`.
     fileprivate let list: UnsafeMutablePointer<UnsafePointer<CChar>?>?
@@ -42,14 +42,14 @@ final class XMLReader {
 
     private let parser = ExpatMemory.makeParser()
     private let memory = ExpatMemory()
-    private let handler: any XMLDelegate
+    private let delegate: any XMLDelegate
     private var depth = 0
     /// The size of the chunks since the last callback. Expat buffers an unfinished tag, and scans it again each time.
     private var unfinishedSize = 0
     private var failure: (any Error)?
 
-    init(_ handler: any XMLDelegate) {
-        self.handler = handler
+    init(_ delegate: any XMLDelegate) {
+        self.delegate = delegate
         XML_SetUserData(parser, Unmanaged.passUnretained(self).toOpaque())
         XML_SetStartElementHandler(parser) { data, name, attributes in
             XMLReader.call(data) { reader in
@@ -57,17 +57,17 @@ final class XMLReader {
                 reader.elementCount += 1
                 let limit = XMLReader.depthLimit
                 guard reader.depth <= limit else { throw WorkbookProblem.tooDeep(limit: limit) }
-                try reader.handler.start(localName(name), XMLAttributes(list: attributes))
+                try reader.delegate.start(localName(name), XMLAttributes(list: attributes))
             }
         }
         XML_SetEndElementHandler(parser) { data, name in
             XMLReader.call(data) { reader in
                 reader.depth -= 1
-                try reader.handler.end(localName(name))
+                try reader.delegate.end(localName(name))
             }
         }
         XML_SetCharacterDataHandler(parser) { data, text, count in
-            XMLReader.call(data) { try $0.handler.text(UnsafeRawBufferPointer(start: text, count: Int(count))) }
+            XMLReader.call(data) { try $0.delegate.text(UnsafeRawBufferPointer(start: text, count: Int(count))) }
         }
         XML_SetStartDoctypeDeclHandler(parser) { data, _, _, _, _ in
             XMLReader.call(data) { _ in throw WorkbookProblem.damaged }

@@ -126,7 +126,7 @@ extension NumberingList {
     package static func knownHeadings(_ mapping: ColumnMapping) -> (String) -> Bool {
         let knows = vocabulary(mapping).knows
         return { heading in
-            // An import acts on `Status`, so `Arrangement` above it must stay, unless the user has mapped the column.
+            // An import acts on `Status`, so `Order` above it must stay, unless the user has mapped the column.
             if Self.self == NumberList.self, heading.lowercased().hasSuffix(" status") {
                 return mapping.columns["status"] == nil
             }

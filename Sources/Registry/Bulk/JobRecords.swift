@@ -16,10 +16,10 @@ struct JobRecords: Sendable {
     private let reader: Caller
 
     private static let keyStart: Int = 21
-    /// A client splits a list of a million numbers into this many orders.
+    /// A client splits a list of a million numbers into this many jobs.
     private static let parts: Int = 100
 
-    /// The job of a caller that has this ID, with the orders `ID.1`, `ID.2` and so on.
+    /// The job of a caller that has this ID, with its parts `ID.1`, `ID.2` and so on.
     init(_ id: RequestID, of caller: Caller) {
         digests = (0..<Self.parts).map { JobMark.digest(id.part($0), caller) }.sorted()
         (carrier, reader) = (caller.carrier, caller)

@@ -160,9 +160,9 @@ struct Reclaims {
 }
 
 extension Jobs {
-    /// Counts the numbers that an order has just reclaimed without their erased data or their removed customer.
-    package func partlyRestored(by order: JobSpec, _ results: [JobReport.Result]) -> Int {
-        guard order.operation == .reclaim || order.operation == .undo else { return 0 }
+    /// Counts the numbers that a job has just reclaimed without their erased data or their removed customer.
+    package func partlyRestored(by spec: JobSpec, _ results: [JobReport.Result]) -> Int {
+        guard spec.operation == .reclaim || spec.operation == .undo else { return 0 }
         return results.count {
             $0.isDone
                 && records.local(RegisterKeys.key($0.number), as: NumberRecord.self)?.record.isPartlyRestored == true

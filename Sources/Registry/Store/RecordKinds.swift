@@ -48,7 +48,7 @@ extension RegisterKind {
 }
 
 extension RegisterKeys {
-    /// Returns `nil` for registers that hold no record, such as jobs, order plans, message marks and memberships.
+    /// Returns `nil` for registers that hold no record, such as jobs, their plans, message marks and memberships.
     static func recordType(of key: RegisterKey) -> (any StoredRecord.Type)? { kind(of: key)?.declaration.type }
 
     package static func isBackedUp(_ key: RegisterKey) -> Bool {

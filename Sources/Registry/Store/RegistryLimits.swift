@@ -21,9 +21,9 @@ public struct RegistryLimits: Hashable, Sendable {
     public var lookUpSize = 10_000
     /// The maximum number of entries on a page of a list.
     public var pageSize = 1_000
-    /// The maximum size of an order that runs while the client waits.
+    /// The maximum size of a job that runs while the client waits.
     public var orderSize = 10_000
-    /// The maximum size of an order that runs as a job.
+    /// The maximum size of a background job.
     public var jobSize = 1_000_000
     /// The time without a heartbeat after which another node takes over a job or merger, in milliseconds.
     public var jobSilence: Int64 = 30_000

@@ -17,7 +17,7 @@ import Testing
         "/port-orders/{id}/approve", "/port-orders/{id}/now", "/numbers/{number}/reverse", "/port-orders/{id}/reverse",
     ]
 
-    /// Routes that only read, add, restore, or answer a request, and handlers that take a password or a code.
+    /// Handlers that only read, add, restore, or answer a request, and handlers that take a password or a code.
     private static let harmless: Set<String> = [
         "/theme", "/lookup", "/find", "/import", "/import/upload", "/imports/{id}/preview", "/import/file",
         "/erase/review", "/mergers/review", "/policy/review", "/orders/{id}/undo",
@@ -67,7 +67,7 @@ import Testing
         #expect(Set(lists).subtracting(handlers).isEmpty && lists.count == Set(lists).count)
     }
 
-    @Test("Every form of a previewed route asks for its preview")
+    @Test("Every form of a previewed handler asks for its preview")
     func marked() async throws {
         let patterns = PageHandler.previewed.map { $0.split(separator: "/") }
         let pages = [

@@ -40,7 +40,7 @@ public struct MessageWriter: Sendable {
     package func message(_ event: NotificationEvent, advice: PortAdvice?, cause: String, to recipient: Recipient)
         -> Message
     {
-        // One bulk order can lock thousands of numbers, and their notices must not fill the room for urgent messages.
+        // One job can lock thousands of numbers, and their notices must not fill the room for urgent messages.
         let isAboutPort = if case .portLockChanged = event { false } else { event.name.hasPrefix("port-") }
         return Message(
             id: MessageID(cause: "\(event.name)\u{0}\(cause)", recipient: recipient),

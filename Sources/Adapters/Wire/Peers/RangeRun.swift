@@ -1,7 +1,7 @@
 import Paxos
 import Replication
 
-/// Consecutive messages of the same kind about several registers in one range. Bulk orders produce such runs of
+/// Consecutive messages of the same kind about several registers in one range. Jobs produce such runs of
 /// messages. A run is sent as one message that includes the range, the ballot and their shared content only once.
 ///
 /// A run exists only in the wire encoding. The replica still sends and receives one message per register.
@@ -74,19 +74,19 @@ extension ProtobufWriter {
             writer.write(2, run.ballot)
             writer.packed(3, places)
             guard run.kind == .accept else { return }
-            var model: [UInt8] = []
+            var template: [UInt8] = []
             for index in first..<first + places.count {
                 guard case .accept(_, let accepted) = messages[index] else { continue }
                 let content = accepted.version.content
-                if index == first { model = content }
-                writer.write(4, content, as: index == first ? [] : model)
+                if index == first { template = content }
+                writer.write(4, content, as: index == first ? [] : template)
             }
         }
     }
 
-    /// Writes only the part of `content` that differs from `model`.
-    private mutating func write(_ field: UInt32, _ content: [UInt8], as model: [UInt8]) {
-        let (head, tail) = content.shared(with: model)
+    /// Writes only the part of `content` that differs from `template`.
+    private mutating func write(_ field: UInt32, _ content: [UInt8], as template: [UInt8]) {
+        let (head, tail) = content.shared(with: template)
         message(field) { writer in
             writer.varint(1, UInt64(head))
             writer.varint(2, UInt64(tail))
@@ -146,7 +146,7 @@ extension ProtobufReader {
         }
     }
 
-    private mutating func content(as model: [UInt8]) throws(WireError) -> [UInt8] {
+    private mutating func content(as template: [UInt8]) throws(WireError) -> [UInt8] {
         var head: UInt64 = 0
         var tail: UInt64 = 0
         var middle = UnsafeRawBufferPointer(start: nil, count: 0)
@@ -158,18 +158,18 @@ extension ProtobufReader {
             default: try skip(tag)
             }
         }
-        guard head <= UInt64(model.count), tail <= UInt64(model.count) - head else { throw .invalid("contents") }
+        guard head <= UInt64(template.count), tail <= UInt64(template.count) - head else { throw .invalid("contents") }
         let count = Int(head) + Int(tail) + middle.count
         guard count <= PeerBatchCodec.contentByteLimit else {
             throw .tooLarge("contents", count: count, limit: PeerBatchCodec.contentByteLimit)
         }
         return [UInt8](unsafeUninitializedCapacity: count) { buffer, used in
             let room = UnsafeMutableRawBufferPointer(buffer)
-            model.withUnsafeBytes { model in
-                room.copyMemory(from: UnsafeRawBufferPointer(rebasing: model[..<Int(head)]))
+            template.withUnsafeBytes { template in
+                room.copyMemory(from: UnsafeRawBufferPointer(rebasing: template[..<Int(head)]))
                 UnsafeMutableRawBufferPointer(rebasing: room[Int(head)...]).copyMemory(from: middle)
                 UnsafeMutableRawBufferPointer(rebasing: room[(Int(head) + middle.count)...])
-                    .copyMemory(from: UnsafeRawBufferPointer(rebasing: model[(model.count - Int(tail))...]))
+                    .copyMemory(from: UnsafeRawBufferPointer(rebasing: template[(template.count - Int(tail))...]))
             }
             used = count
         }

@@ -1,4 +1,4 @@
-/// Says which order or import wrote a version, so that the log can show the job as one entry and an undo can find it.
+/// Says which job or import wrote a version, so that the log can show the job as one entry and an undo can find it.
 package struct JobMark: Hashable, Sendable {
     /// When the job began. A retry of a request that has no job record begins again.
     package let start: Timestamp

@@ -191,7 +191,7 @@ package struct SyncNumber: Sendable {
         return derived
     }
 
-    /// Numbers are released under a part of the import's ID, so that one order can reclaim what was in service.
+    /// Numbers are released under a part of the import's ID, so that one job can reclaim what was in service.
     private var releaseID: RequestID { context.requestID.part(1) }
 
     /// The versions that the commands so far would write.

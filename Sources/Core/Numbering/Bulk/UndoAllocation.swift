@@ -1,4 +1,4 @@
-/// Takes back an allocation or reservation of an order that has failed, and leaves the number as it was before.
+/// Takes back an allocation or reservation of a job that has failed, and leaves the number as it was before.
 ///
 /// The number was never handed out, so it doesn't age, and the caller needs no right to release numbers. A number that
 /// somebody has changed since is in use, and stays.
@@ -10,7 +10,7 @@ package struct UndoAllocation: Sendable {
     private let gusi: Identifier
     private var context: CommandContext
 
-    /// `context` is that of the order. An allocation from before `earliest` stays.
+    /// `context` is that of the job. An allocation from before `earliest` stays.
     package init(context: CommandContext, notBefore earliest: Timestamp, gusi: Identifier) {
         (self.context, self.earliest, self.gusi) = (context, earliest, gusi)
         allocation = context.requestID
@@ -19,7 +19,7 @@ package struct UndoAllocation: Sendable {
         (self.context.expectedVersion, self.context.caller.scopes) = (nil, nil)
     }
 
-    /// The version in which the order allocated a number, if the record remembers it.
+    /// The version in which the job allocated a number, if the record remembers it.
     package func allocatedVersion(of record: NumberRecord) -> UInt64? {
         record.requests.entry(for: allocation, of: context.requester)?.version
     }

@@ -86,7 +86,7 @@ package struct UndoNumber: Sendable {
         return .write(record)
     }
 
-    /// Releases a number that the job took. It ages, unless it was taken so recently that an order could still roll back.
+    /// Releases a number that the job took. It ages, unless it was taken so recently that a failed job could still take it back.
     private func giveBack(_ current: NumberRecord, _ version: UInt64) -> Decision<NumberRecord> {
         guard !current.isAvailable(at: context.now) else { return .repeated(current) }
         let decision = ReleaseNumber(context: context, number: current.number, agingPolicy: aging, gusi: gusi)

@@ -23,7 +23,7 @@ package struct Provenance: Hashable, Sendable {
     /// Anyone can create a version by making such an attempt, so the `If-Match` check ignores attempts and compares
     /// with the last real change.
     package var trailingAttempts: UInt64 = 0
-    /// The order or import that the request was part of.
+    /// The job or import that the request was part of.
     package var job: JobMark?
     /// The boundary that a decided version has yet to clear before it is written. It is never stored.
     @Boxed package var boundary: CompanyBoundary?

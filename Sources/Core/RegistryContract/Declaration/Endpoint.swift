@@ -1,4 +1,4 @@
-/// One operation of the HTTP API. The server's route, the OpenAPI document and the client all come from this value.
+/// One operation of the HTTP API. The server's handler, the OpenAPI document and the client all come from this value.
 ///
 /// `Path` is the type of the path parameters: `Void`, `String` or `(String, String)`. `Input` is the shape of the JSON
 /// body or of the query string, and `Output` is the shape of a successful response.

@@ -24,7 +24,7 @@ public struct APIResponder: HTTPResponder {
         self.router = router
         self.middleware = middleware
         let paths = responders.flatMap(\.handler.paths)
-        precondition(paths.allSatisfy { Self.split($0) == nil }, "no route's path goes on like a number")
+        precondition(paths.allSatisfy { Self.split($0) == nil }, "no endpoint's path goes on like a number")
         for responder in responders {
             for path in responder.handler.paths where path.hasPrefix(Self.pattern) {
                 let suffix = String(path.dropFirst(Self.pattern.count))

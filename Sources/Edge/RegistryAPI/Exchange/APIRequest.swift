@@ -55,7 +55,7 @@ final class APIRequest: Sendable {
 
     /// Returns a write's request ID, its caller and the version from `If-Match`.
     func command() throws(Problem) -> RegistryRequest {
-        guard let requestID else { preconditionFailure("only write routes have a request ID") }
+        guard let requestID else { preconditionFailure("only writes have a request ID") }
         return RegistryRequest(id: requestID, caller: try identifiedCaller(), expectedVersion: try expectedVersion())
     }
 

@@ -21,13 +21,13 @@ struct CertificateFileController: Controller {
     var handlers: [Handler] {
         let api = API.v1.certificates
         return [
-            Handler(api.numberFile, show), route(api.revocationList) { ByteBuffer(bytes: $0) },
-            route(api.revocationListPEM) { ByteBuffer(string: Self.pem($0)) },
+            Handler(api.numberFile, show), handler(api.revocationList) { ByteBuffer(bytes: $0) },
+            handler(api.revocationListPEM) { ByteBuffer(string: Self.pem($0)) },
         ]
     }
 
-    /// Returns the route that serves the revocation list in one format.
-    private func route(
+    /// Returns the handler that serves the revocation list in one format.
+    private func handler(
         _ endpoint: Endpoint<Void, API.NoQuery, API.Unparsed>,
         _ body: @escaping @Sendable ([UInt8]) -> ByteBuffer
     ) -> Handler {

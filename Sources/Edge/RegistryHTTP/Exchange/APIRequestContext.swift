@@ -4,7 +4,7 @@ import Logging
 import NIOCore
 import Registry
 
-/// Hummingbird's per-request context, with the request's connection. Route handlers get an `APIRequest` instead.
+/// Hummingbird's per-request context, with the request's connection. Handlers get an `APIRequest` instead.
 public struct APIRequestContext: RequestContext {
     public var coreContext: CoreRequestContextStorage
     /// The ID returned in the `Request-Id` header and included in log lines about the request.

@@ -42,7 +42,7 @@ struct ImportResults {
                 + ProgressText.grouped(summary.total) + " rows",
             "isUnfinished": state.isEnd && state != .done && !summary.isDryRun
                 && (state != .failed || summary.position > 0),
-            "undo": summary.isUndoable ? OrderPages.undoPath(summary.id) : "",
+            "undo": summary.isUndoable ? BulkPages.undoPath(summary.id) : "",
             "asksEncoding": outcome?.failure?.remedy?.setting == .encoding || settings?.encoding != nil,
             "encoding": settings?.encoding ?? "", "hasSheets": outcome?.failure?.remedy?.setting == .sheet,
             "sheets": (outcome?.failure?.remedy?.choices ?? []).map { ["name": $0] as Display },

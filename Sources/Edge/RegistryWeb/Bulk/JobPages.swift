@@ -5,7 +5,7 @@ import Numbering
 import Registry
 import RegistryHTTP
 
-/// `/entries`: past and running orders, bulk changes and imports.
+/// `/jobs`: past and running jobs and imports.
 struct JobPages: Sendable {
     let jobs: Jobs
 
@@ -58,7 +58,7 @@ struct JobPages: Sendable {
             "name": title(job), "path": path, "file": job.file ?? "",
             "status": status(job), "class": isUnfinished ? "tag-warn" : isDone ? "tag-ok" : "",
             "result": result(job),
-            "undo": job.isUndoable ? OrderPages.undoPath(job.id) : "",
+            "undo": job.isUndoable ? BulkPages.undoPath(job.id) : "",
             "rejected": job.rejected == 0 ? "" : ProgressText.grouped(job.rejected),
             "actor": HistoryDisplay.name(ofActor: job.actor, site.records.name(ofActor: job.actor, for: caller))
                 + (job.carrier.map { " at \(site.carrier($0))" } ?? ""),

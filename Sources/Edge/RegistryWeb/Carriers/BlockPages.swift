@@ -7,8 +7,8 @@ import Registry
 struct BlockPages: Sendable {
     let numbers: Numbers
     let blocks: Blocks
-    /// The order pages, which allocate the numbers that are selected in the grid.
-    let orderPages: OrderPages
+    /// The pages that allocate the numbers that are selected in the grid.
+    let bulkPages: BulkPages
 
     var handlers: [PageHandler] {
         [
@@ -289,12 +289,12 @@ struct BlockPages: Sendable {
                 throw Explanation.field("number", "is required. Select at least one available number")
             }
 
-            var order = JobSpec(operation: .allocate, selection: .numbers(numbers))
-            order.ocn = try request.ocn("ocn")
-            order.changes = try await request.allocationChanges(
+            var spec = JobSpec(operation: .allocate, selection: .numbers(numbers))
+            spec.ocn = try request.ocn("ocn")
+            spec.changes = try await request.allocationChanges(
                 plan: request.country.policy.plan(of: prefix.numbers.lowerBound)
             )
-            return try await orderPages.page(for: order, back: "/blocks/\(prefix)", request)
+            return try await bulkPages.page(for: spec, back: "/blocks/\(prefix)", request)
         }
     }
 }

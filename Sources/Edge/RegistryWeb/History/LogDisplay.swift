@@ -93,7 +93,7 @@ struct LogDisplay {
         let canUndo: Bool = undoing && PageHandler.admits(request.caller, .operation(.importNumbers))
         return [
             "name": jobTitle, "file": job.summary?.file ?? "", "href": ActivityPages.path(job: job.id),
-            "undo": job.summary.flatMap { canUndo && $0.isUndoable ? OrderPages.undoPath($0.id) : nil } ?? "",
+            "undo": job.summary.flatMap { canUndo && $0.isUndoable ? BulkPages.undoPath($0.id) : nil } ?? "",
         ]
     }
 

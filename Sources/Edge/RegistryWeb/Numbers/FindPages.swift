@@ -7,8 +7,8 @@ import RegistryHTTP
 /// `/find`: searches for available numbers, and allocates the selected ones.
 struct FindPages: Sendable {
     let freeNumbers: FreeNumbers
-    /// The order pages, which allocate the selected numbers.
-    let orderPages: OrderPages
+    /// The pages that allocate the selected numbers.
+    let bulkPages: BulkPages
 
     static let pageSize = 30
     private static let filters = [
@@ -24,7 +24,7 @@ struct FindPages: Sendable {
         ]
     }
 
-    /// Subscribers can allocate a number too, but only one, so selecting is for those who can place bulk orders.
+    /// Subscribers can allocate a number too, but only one, so selecting is for those who can place jobs.
     private static let allocation = PageHandler.Access.operation(.importNumbers)
 
     private func find(_ request: PageRequest, refusal: Explanation? = nil) async throws -> Response {
@@ -165,8 +165,8 @@ struct FindPages: Sendable {
         }
     }
 
-    /// The order for the run that the page showed, for any of its matches, or else for the selected numbers.
-    private func order(_ request: PageRequest) throws -> JobSpec {
+    /// The job for the run that the page showed, for any of its matches, or else for the selected numbers.
+    private func spec(_ request: PageRequest) throws -> JobSpec {
         let (form, limit) = (request.form, request.records.limits.jobSize)
         let operation: JobSpec.Operation = form["reserve"] == nil ? .allocate : .reserve
         let start: TelephoneNumber? = (form["runStart"] ?? form["reserve"]).flatMap { TelephoneNumber(e164: $0) }
@@ -198,16 +198,16 @@ struct FindPages: Sendable {
     private func allocate(_ request: PageRequest) async throws -> Response {
         let search = request.ofPage(with: Set(Self.filters))
         return try await request.failing(on: { try await find(search, refusal: $1) }) {
-            var order = try order(search)
-            order.ocn = try request.ocn("ocn")
-            order.changes = try await request.allocationChanges(
-                plan: order.selection.plan(under: request.country.policy)
+            var spec = try spec(search)
+            spec.ocn = try request.ocn("ocn")
+            spec.changes = try await request.allocationChanges(
+                plan: spec.selection.plan(under: request.country.policy)
             )
-            if order.operation == .reserve, order.changes.without(.customer) != .none {
+            if spec.operation == .reserve, spec.changes.without(.customer) != .none {
                 throw Explanation.field("tags", "must be empty, because a reservation saves only the customer")
             }
-            if case .matching(_, 1_001...) = order.selection { return try await orderPages.submit(order, request) }
-            return try await orderPages.page(for: order, back: "/find?" + search.query.query(), request)
+            if case .matching(_, 1_001...) = spec.selection { return try await bulkPages.submit(spec, request) }
+            return try await bulkPages.page(for: spec, back: "/find?" + search.query.query(), request)
         }
     }
 

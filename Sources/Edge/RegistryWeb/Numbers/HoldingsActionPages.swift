@@ -5,7 +5,7 @@ import RegistryHTTP
 
 /// `/numbers/actions`: bulk actions on the selected or pasted numbers, or on all numbers that match the list's filters.
 struct HoldingsActionPages: Sendable {
-    let orderPages: OrderPages
+    let bulkPages: BulkPages
     /// The number list, which is shown again with the error if an action fails.
     let list: HoldingsPages
 
@@ -34,13 +34,13 @@ struct HoldingsActionPages: Sendable {
     private func act(_ request: PageRequest) async throws -> Response {
         let back = "/numbers?" + request.form.query(without: Self.own)
         return try await request.ofPage(with: HoldingsPages.address).failing(on: list.list) {
-            var (order, unread) = try await Self.order(request)
-            if case .holdings = order.selection {
-                // Start with a dry run, so that the order's page shows the count and the outcomes first.
-                order.isDryRun = true
-                return try await orderPages.submit(order, request)
+            var (spec, unread) = try await Self.spec(request)
+            if case .holdings = spec.selection {
+                // Start with a dry run, so that the job's page shows the count and the outcomes first.
+                spec.isDryRun = true
+                return try await bulkPages.submit(spec, request)
             }
-            return try await orderPages.page(for: order, unread: unread, back: back, request)
+            return try await bulkPages.page(for: spec, unread: unread, back: back, request)
         }
     }
 
@@ -50,7 +50,7 @@ struct HoldingsActionPages: Sendable {
         "run", "csv", "listColumn", NumberChanges.keepingName, NumberChanges.correctingName,
     ]
 
-    private static func order(_ request: PageRequest) async throws -> (JobSpec, unread: [String]) {
+    private static func spec(_ request: PageRequest) async throws -> (JobSpec, unread: [String]) {
         let form = request.form
         let operation = try form.choice("operation", among: operations)
         let selection: JobSpec.Selection
@@ -73,19 +73,19 @@ struct HoldingsActionPages: Sendable {
         } else {
             selection = .numbers(try form.tickedNumbers())
         }
-        var order = JobSpec(operation: operation, selection: selection)
-        order.isDryRun = form["run"] != "real"
+        var spec = JobSpec(operation: operation, selection: selection)
+        spec.isDryRun = form["run"] != "real"
         // An administrator who is looking at one carrier means no other's numbers.
-        if form["csv"] != nil || operation.isTaking { order.ocn = try request.ocn("ocn") }
+        if form["csv"] != nil || operation.isTaking { spec.ocn = try request.ocn("ocn") }
         if operation == .update {
-            order.changes = try await request.numberChanges(
+            spec.changes = try await request.numberChanges(
                 [form["field"] ?? "": form["value"] ?? ""],
                 plan: selection.plan(under: request.country.policy)
             )
-            order.changes.keepsReachability = form.flag(NumberChanges.keepingName)
-            order.changes.correctsCustomer = form.flag(NumberChanges.correctingName)
+            spec.changes.keepsReachability = form.flag(NumberChanges.keepingName)
+            spec.changes.correctsCustomer = form.flag(NumberChanges.correctingName)
         }
-        return (order, unread)
+        return (spec, unread)
     }
 }
 

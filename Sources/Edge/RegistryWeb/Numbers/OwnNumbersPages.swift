@@ -9,7 +9,7 @@ import RegistryHTTP
 struct OwnNumbersPages: Sendable {
     let numbers: Numbers
     let ports: Ports
-    let orderPages: OrderPages
+    let bulkPages: BulkPages
 
     private static let operations: [JobSpec.Operation] = [.lock, .unlock]
 
@@ -199,7 +199,7 @@ struct OwnNumbersPages: Sendable {
         let counts = [("done", results.count - failures.count), ("not done", failures.count)]
         let display: Display = [
             "counts": counts.map { ["name": $0.0, "count": ProgressText.grouped($0.1)] as Display },
-            "rows": request.site.folded(failures.prefix(100).map { OrderPages.row($0, isDryRun: false, request.site) }),
+            "rows": request.site.folded(failures.prefix(100).map { BulkPages.row($0, isDryRun: false, request.site) }),
         ]
         return try await list(request, results: display)
     }
@@ -225,12 +225,12 @@ struct OwnNumbersPages: Sendable {
             guard let picked = try Self.picked(request) else {
                 throw Explanation.field("number", "must be selected in the list")
             }
-            let order = JobSpec(
+            let spec = JobSpec(
                 operation: operation,
                 selection: .numbers(picked),
                 isDryRun: request.form["run"] != "real"
             )
-            return try await list(request, results: try await orderPages.results(of: order, request))
+            return try await list(request, results: try await bulkPages.results(of: spec, request))
         }
     }
 }
@@ -248,7 +248,7 @@ enum CustomerPINPage {
                 "expires": request.site.timeDisplay(issued.expiresAt), "hasWithout": !without.isEmpty,
                 "withoutCount": "\(without.count)",
                 "rows": request.site.folded(
-                    without.prefix(100).map { OrderPages.row($0, isDryRun: false, request.site) }
+                    without.prefix(100).map { BulkPages.row($0, isDryRun: false, request.site) }
                 ),
             ]
         )

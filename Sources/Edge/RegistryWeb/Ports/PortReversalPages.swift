@@ -16,9 +16,10 @@ struct PortReversalPages: Sendable {
             PageHandler(.get, "/port-reversals/{id}", .operation(.listPorts)) { request in try await show(request) },
         ]
         let requests =
-            requestRoutes("/numbers/{number}/reverse") { .number(try $0.number()) }
-            + requestRoutes("/port-orders/{id}/reverse") { .order(try $0.identifier()) }
-        return lists + requests + [("approve", .approve), ("reject", .decline), ("cancel", .withdraw)].map(answerRoute)
+            requestHandlers("/numbers/{number}/reverse") { .number(try $0.number()) }
+            + requestHandlers("/port-orders/{id}/reverse") { .order(try $0.identifier()) }
+        return lists + requests
+            + [("approve", .approve), ("reject", .decline), ("cancel", .withdraw)].map(answerHandler)
     }
 
     /// Redirects after a change, to a page whose counts include that change.
@@ -29,7 +30,7 @@ struct PortReversalPages: Sendable {
 
     // MARK: - Asking
 
-    private func requestRoutes(
+    private func requestHandlers(
         _ path: String,
         _ subject: @escaping @Sendable (PageRequest) throws -> PortAddress
     ) -> [PageHandler] {
@@ -117,7 +118,7 @@ struct PortReversalPages: Sendable {
         return request.page("port-reversal", title: "Port reversal", display, problem: problem)
     }
 
-    private func answerRoute(_ verb: String, _ step: AnswerReversal.Step) -> PageHandler {
+    private func answerHandler(_ verb: String, _ step: AnswerReversal.Step) -> PageHandler {
         PageHandler(.post, "/port-reversals/{id}/" + verb, .operation(.reversePort)) { request in
             let id = try request.identifier()
             return try await request.failing(on: show) {

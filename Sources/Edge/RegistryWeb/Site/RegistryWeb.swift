@@ -33,7 +33,7 @@ public enum RegistryWeb {
         )
         let profile = ProfilePages(sessions: registry.sessions, accounts: registry.accounts)
         let company = CompanyLogInPages(sessions: registry.sessions)
-        let jobs = OrderPages(jobs: registry.jobs)
+        let jobs = BulkPages(jobs: registry.jobs)
         let port = PortPage(numbers: registry.numbers, portOrders: registry.portOrders, queue: registry.portQueue)
         let search = SiteSearch(
             freeNumbers: registry.freeNumbers,
@@ -43,7 +43,7 @@ public enum RegistryWeb {
         let forEverybody: [[PageHandler]] = [
             HomePages(changes: registry.changes).handlers,
             LookUpPages(list: LookUpListPages(numbers: registry.numbers), search: search).handlers,
-            FindPages(freeNumbers: registry.freeNumbers, orderPages: jobs).handlers,
+            FindPages(freeNumbers: registry.freeNumbers, bulkPages: jobs).handlers,
             HelpPages().handlers,
             CountryPages().handlers,
             PickerPages().handlers,
@@ -70,10 +70,10 @@ public enum RegistryWeb {
         ]
         let forCarriers: [[PageHandler]] = [
             HoldingsPages(numbers: registry.numbers).handlers,
-            HoldingsActionPages(orderPages: jobs, list: HoldingsPages(numbers: registry.numbers)).handlers,
+            HoldingsActionPages(bulkPages: jobs, list: HoldingsPages(numbers: registry.numbers)).handlers,
             number.handlers,
             NumberActionPages(numbers: registry.numbers, accounts: registry.accounts, page: number).handlers,
-            BlockPages(numbers: registry.numbers, blocks: registry.blocks, orderPages: jobs).handlers,
+            BlockPages(numbers: registry.numbers, blocks: registry.blocks, bulkPages: jobs).handlers,
             jobs.handlers,
             JobPages(jobs: registry.jobs).handlers,
             ImportPages(registry: registry)
@@ -105,7 +105,7 @@ public enum RegistryWeb {
                 ports: registry.ports,
                 people: CustomerPeoplePages(customers: registry.customers, accounts: registry.accounts)
             ).handlers,
-            OwnNumbersPages(numbers: registry.numbers, ports: registry.ports, orderPages: jobs).handlers,
+            OwnNumbersPages(numbers: registry.numbers, ports: registry.ports, bulkPages: jobs).handlers,
         ]
         let forAdministrators: [[PageHandler]] = [
             ocns.handlers,

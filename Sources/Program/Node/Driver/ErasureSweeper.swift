@@ -12,7 +12,7 @@ import Synchronization
 /// the store's files. Every step can be repeated, so a crash at any point just means that the next start does the work
 /// again.
 final class ErasureSweeper: Sendable {
-    private struct Job {
+    private struct Rewrite {
         let row: [UInt8]
         let key: RegisterKey
         let version: UInt64
@@ -75,8 +75,8 @@ final class ErasureSweeper: Sendable {
 
     private func sweep() {
         guard !isStopped, !store.isDiskNearlyFull, store.indexRebuildPercent == nil else { return }
-        let jobs = rewriteHistories()
-        let isDue = state.withLock { $0.schedule.isDue(records: jobs.count, at: .now) }
+        let rewrites = rewriteHistories()
+        let isDue = state.withLock { $0.schedule.isDue(records: rewrites.count, at: .now) }
         guard isDue, !isStopped, !store.hasCheckpoint else { return }
         guard store.hasRoomToPurge else {
             logger.warning("erased data remains in this node's files until there is enough disk space to rewrite them")
@@ -84,10 +84,10 @@ final class ErasureSweeper: Sendable {
             return
         }
         let start = ContinuousClock.now
-        guard store.purgeFiles(of: Array(Set(jobs.map(\.key)))) else { return }
+        guard store.purgeFiles(of: Array(Set(rewrites.map(\.key)))) else { return }
         // A peer may have sent a version before the erasure, and this node may have stored it during the purge. In that
         // case, the record stays on the list of records to erase.
-        let done = jobs.filter { !isStopped && !rewriteHistory(of: $0.key).isChanged }
+        let done = rewrites.filter { !isStopped && !rewriteHistory(of: $0.key).isChanged }
         guard !done.isEmpty, store.markPurged(done.map { ($0.key, $0.version) }) else { return }
         store.forgetIndex(done.map(\.row))
         let duration = ContinuousClock.now - start
@@ -96,8 +96,8 @@ final class ErasureSweeper: Sendable {
     }
 
     /// Rewrites the history of each listed record, and returns the records whose files still need a purge.
-    private func rewriteHistories() -> [Job] {
-        var jobs: [Job] = []
+    private func rewriteHistories() -> [Rewrite] {
+        var rewrites: [Rewrite] = []
         var last: [UInt8]?
         repeat {
             let rows = store.indexScan(prefix: RegistryIndex.erasures, after: last, limit: 256)
@@ -106,15 +106,15 @@ final class ErasureSweeper: Sendable {
                 guard let (key, version) = RegistryIndex.erasure(of: row) else { continue }
                 // A crash or a rebuild brings the row back, but that does not require another purge.
                 if rewriteHistory(of: key).orderedIn == version, store.purgedVersion(of: key) != version {
-                    jobs.append(Job(row: row, key: key, version: version))
+                    rewrites.append(Rewrite(row: row, key: key, version: version))
                 } else {
                     finished.append(row)
                 }
             }
             store.forgetIndex(finished)
             last = rows.count == 256 ? rows.last : nil
-        } while last != nil && jobs.count < PurgeSchedule.limit && !isStopped
-        return jobs
+        } while last != nil && rewrites.count < PurgeSchedule.limit && !isStopped
+        return rewrites
     }
 
     private func rewriteHistory(of key: RegisterKey) -> (isChanged: Bool, orderedIn: UInt64) {

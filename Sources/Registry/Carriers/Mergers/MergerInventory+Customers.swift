@@ -119,7 +119,7 @@ extension MergerInventory {
         return nil
     }
 
-    /// Whether a buyer without a key has had this very record before. No handover would put its edits back.
+    /// Whether a buyer without a key has had this very record before. No resealing would put its edits back.
     private func repeatsSealedCopy(_ customer: CustomerRecord) async throws -> Bool {
         guard customer.name.isSealed, !records.hasCompanyKey(scope.target) else { return false }
         return try await versions(of: scope.successor(of: customer.id), in: records.stored).contains {

@@ -16,7 +16,7 @@ struct AvailableSearch {
     private let policy: NumberingPolicy
     let query: AvailableQuery
     let now: Timestamp
-    /// Numbers to treat as taken, such as those that an order has already planned.
+    /// Numbers to treat as taken, such as those that a job has already planned.
     var isExcluded: @Sendable (TelephoneNumber) -> Bool = { _ in false }
 
     private(set) var found: [TelephoneNumber] = []
@@ -29,7 +29,7 @@ struct AvailableSearch {
 
     /// The most candidates in one slice.
     private static let sliceSize = 1_000
-    /// The search budget, in steps, that a bulk order gets for each requested number.
+    /// The search budget, in steps, that a job gets for each requested number.
     private static let costPerResult = 16
     private static let costPerScannedRecord = 3
     private static let costPerLookUp = 10

@@ -1,7 +1,7 @@
 /// A validated change to one field.
 package struct FieldEdit: Hashable, Sendable {
     package let field: NumberField
-    /// The value as submitted, for the request digest and for stored bulk orders.
+    /// The value as submitted, for the request digest and for stored jobs.
     package let text: String
     let value: Value
     /// Whether the registry derived the value itself. A derived value is not part of the request, because another node

@@ -6,8 +6,8 @@ import Numbering
 import Registry
 import RegistryHTTP
 
-/// Runs the bulk orders of other pages, and shows their progress at `/jobs/{id}`.
-struct OrderPages: Sendable {
+/// Runs the jobs of other pages, and shows their progress at `/jobs/{id}`.
+struct BulkPages: Sendable {
     let jobs: Jobs
 
     static let shownResults = 200
@@ -21,16 +21,16 @@ struct OrderPages: Sendable {
         ]
     }
 
-    /// Runs an order. Throws if the order as a whole is invalid.
-    func run(_ order: JobSpec, _ request: PageRequest) async throws -> JobReport {
+    /// Runs a job. Throws if the job as a whole is invalid.
+    func run(_ spec: JobSpec, _ request: PageRequest) async throws -> JobReport {
         let command = try request.command()
-        let report = try await jobs.place(order, command, through: request.site.configuration.api.orderQueue)
-        await jobs.note(order, report, command)
+        let report = try await jobs.place(spec, command, through: request.site.configuration.api.orderQueue)
+        await jobs.note(spec, report, command)
         return report
     }
 
-    func submit(_ order: JobSpec, _ request: PageRequest) async throws -> Response {
-        let job = try await jobs.submit(order, request.command())
+    func submit(_ spec: JobSpec, _ request: PageRequest) async throws -> Response {
+        let job = try await jobs.submit(spec, request.command())
         return request.redirect(
             "/orders/" + job.requestID.text.percentEncoded,
             notice: request.country.reading?.sentence
@@ -108,7 +108,7 @@ struct OrderPages: Sendable {
         return request.page("order", title: job.operation.verb, display)
     }
 
-    /// Resubmits a dry-run order as a real one.
+    /// Resubmits a dry-run job as a real one.
     private func carryOut(_ request: PageRequest) async throws -> Response {
         let job = try await jobs.job(try id(request), caller: request.person())
         guard !job.isForeign else { return request.redirect("/orders/" + job.requestID.text) }
