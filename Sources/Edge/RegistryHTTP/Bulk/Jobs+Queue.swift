@@ -3,7 +3,7 @@ import Registry
 import Replication
 
 extension Jobs {
-    /// Runs a client's order in its turn. Building a job takes a tenth of its work, so a busy node turns it away before that.
+    /// Runs a client's job in its turn. Building a job takes a tenth of its work, so a busy node turns it away before that.
     package func place(_ spec: JobSpec, _ request: RegistryRequest, through queue: RequestQueue)
         async throws(RequestFailure) -> JobReport
     {

@@ -6,7 +6,7 @@ import Numbering
 import Registry
 import RegistryHTTP
 
-/// Runs the jobs of other pages, and shows their progress at `/jobs/{id}`.
+/// Runs the jobs of other pages, and shows their progress at `/orders/{id}`.
 struct BulkPages: Sendable {
     let jobs: Jobs
 
