@@ -134,9 +134,9 @@ struct OutgoingRequestTests {
     }
 
     @Test("The proxy is tried first, and a public address is never tried without it")
-    func routes() {
+    func ways() {
         let proxy = ForwardProxy(host: "127.0.0.1", port: 3_128)
-        #expect(proxy.routes(to: "127.0.0.1", .isAllowed) == [.tunnel, .direct])
-        #expect(proxy.routes(to: "127.0.0.1", .isPublic) == [.tunnel])
+        #expect(proxy.ways(to: "127.0.0.1", .isAllowed) == [.tunnel, .direct])
+        #expect(proxy.ways(to: "127.0.0.1", .isPublic) == [.tunnel])
     }
 }
