@@ -26,7 +26,8 @@ struct AccountMove: Sendable {
     /// Whether a version is not the account as it is now, because it has left that register or is still arriving there.
     static func isInFlight(_ key: RegisterKey, _ version: Version?) -> Bool {
         guard RegisterKeys.kind(of: key) == .account, let version else { return false }
-        return RegisterKeys.isVacated(key, version) || Mark(version) != .stays || AccountTable.isImpostor(version.content)
+        return RegisterKeys.isVacated(key, version) || Mark(version) != .stays
+            || AccountTable.isImpostor(version.content)
     }
 
     /// Returns the register that has a record, as far as this node knows.
