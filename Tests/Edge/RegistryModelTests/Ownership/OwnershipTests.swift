@@ -33,6 +33,7 @@ struct OwnershipTests {
         "partialMerger@hurried port@hurried order reversal",
         "order@lagging buyout@dies2 rivalMerger@dies8 retention routedPort reversal",
         "routedOrder merger wait@hurried buyout",
+        "sealed: port partialMerger@dies5 wait@hurried buyout",
         "routedPort@hurried contact@with:rivalMerger:58 partialMerger retention@hurried",
         "openOrder@hurried wait routedOrder@lagging erasure@with:hold:39",
         "order@dies2 buyout@lagging partialMerger",

@@ -48,6 +48,8 @@ struct TestServer: Sendable {
         // A port order takes one pass for each state that it goes through.
         for _ in 0..<2 { await registry.portOrders.workOnce() }
         await registry.runDueWork()
+        // An approved proposal starts its merger after the mergers' turn, and it must not write behind the oracle's back.
+        await registry.mergers.scheduler.finishSteps(of: registry.mergers.progress)
     }
 
     func respond(to request: Request, token: String?) async throws -> Reply {
