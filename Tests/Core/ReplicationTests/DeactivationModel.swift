@@ -160,7 +160,7 @@ struct DeactivationModel {
             for _ in 0..<60 { turn() }
         }
         for _ in 0..<400 { turn() }
-        for _ in 0..<40 where !isDeactivating {
+        for _ in 0..<400 where !isDeactivating {
             propose(0, Self.ocn) { $0?.content == [0] ? [1] : nil }
             for _ in 0..<60 { turn() }
         }

@@ -7,10 +7,12 @@ import Testing
 struct DeactivationModelTests {
     /// The seeds that fail if a step is omitted. A change to replication can move them, which makes `omission` slow.
     static let omissionSeeds: [UInt64] = [21, 93, 1_425]
+    /// The deactivation needs over 40 requests to begin.
+    static let slowStart: UInt64 = 834_226_254
 
     @Test(
         "Late messages never allocate a number after deactivation",
-        arguments: Set(Budget.seeds(brief: 20, deep: 300)).union(omissionSeeds).sorted()
+        arguments: Set(Budget.seeds(brief: 20, deep: 300)).union(omissionSeeds + [slowStart]).sorted()
     )
     func closed(seed: UInt64) throws {
         var model = DeactivationModel(seed: seed, omission: nil)
